@@ -1,41 +1,44 @@
-import { setTimeout as pause } from 'node:timers/promises'
-import { askCluster, isReady } from './asking/cluster.ts'
-import type { SendRequest } from './asking/http.ts'
-import { prepareLookups } from './asking/lookup.ts'
-import { askForQueues } from './asking/queues.ts'
-import type { Member } from './asking/raft.ts'
-import type { Inputs } from './inputs/inputs.ts'
-import { saysNo } from './judging/relevant.ts'
-import { isClosedByOutage, judge, stepSucceeds, type Verdict } from './judging/verdict.ts'
-import { reportProgress } from './reporting/report.ts'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type Inputs, isReady, type Member, type ProbeResult, type Verdict } from './model.ts'
+import { findUnprobedNodes } from './policy/discovery.ts'
+import { mergeAnswers } from './policy/queues.ts'
+import { reportsNotReady } from './policy/required-nodes.ts'
+import { decide, evaluate, hasOnlyOutages } from './policy/verdict.ts'
+import { configureDns } from './probe/dns.ts'
+import type { SendRequest } from './probe/http.ts'
+import { probeNode } from './probe/node.ts'
+import { lookUpQueues } from './probe/queues.ts'
 
-/** Asks the cluster, and again until the step may pass or the wait is over. */
-export async function pollCluster(inputs: Inputs, send: SendRequest): Promise<Verdict> {
-  const { peers, queues, raft, timeoutMs, waitMs } = inputs
-  prepareLookups(peers.length, timeoutMs)
+const POLL_INTERVAL_MS = 1_000
+
+/** Polls the cluster until the step passes or `wait` runs out. */
+export async function pollCluster(
+  inputs: Inputs,
+  send: SendRequest,
+  onRetry?: (verdict: Verdict, remainingMs: number) => void,
+): Promise<Verdict> {
+  const { peers, raft, timeoutMs, waitMs } = inputs
+  configureDns(peers.length, timeoutMs)
   const endsAt = performance.now() + waitMs
   let members: Member[] = []
-  let hasHeardNo = false
-  let nextLogAt = 0
+  let hasSeenNotReady = false
   for (;;) {
-    const answers = await askCluster(inputs, members, send)
-    members = answers.members // They still count if nobody names them in the next round.
-    const verdict = judge(answers, raft.mode)
-    // If the cluster already has all queues, the release creates none, and a node that is down does no harm. But if
-    // one was too old in an earlier round, it may just be restarting.
-    hasHeardNo ||= verdict.nodes.some(saysNo)
-    if (queues.length > 0 && !hasHeardNo && isClosedByOutage(verdict)) {
-      const ready = verdict.nodes.filter(isReady)
-      verdict.queues = await askForQueues(queues, ready, send, timeoutMs)
+    const probed: ProbeResult[] = []
+    for (let wave = peers; wave.length > 0; wave = findUnprobedNodes(probed, members, inputs)) {
+      probed.push(...(await Promise.all(wave.map((node) => probeNode(node, inputs, send)))))
+      const reported = probed.flatMap(({ membership }) => membership.members)
+      if (reported.length > 0) members = reported
     }
-    const now = performance.now()
-    if (stepSucceeds(verdict) || now >= endsAt) return verdict
+    const evaluation = evaluate(probed, members, raft.mode)
+    hasSeenNotReady ||= evaluation.nodes.some(reportsNotReady)
+    const names = !hasSeenNotReady && hasOnlyOutages(evaluation) ? inputs.queues : []
+    const answers = await lookUpQueues(names, evaluation.nodes.filter(isReady), send, timeoutMs)
+    const queues = names.map((name, index) => mergeAnswers(name, answers[index] ?? []))
+    const verdict = decide(evaluation, queues)
 
-    // Some CI systems end a step that says nothing for ten minutes.
-    if (now >= nextLogAt) {
-      reportProgress(verdict, inputs, endsAt - now, nextLogAt === 0)
-      nextLogAt = now + 60_000
-    }
-    await pause(1_000)
+    const remainingMs = endsAt - performance.now()
+    if (verdict.outcome !== 'failed' || remainingMs <= 0) return verdict
+    onRetry?.(verdict, remainingMs)
+    await sleep(POLL_INTERVAL_MS)
   }
 }

@@ -1,8 +1,9 @@
 import { expect, test, vi } from 'vitest'
-import { startCluster } from '../simulation/cluster.ts'
-import { sendDirectly } from '../src/asking/http.ts'
 import { pollCluster } from '../src/poll.ts'
-import { inputsFor } from './ask.ts'
+import { sendDirectly } from '../src/probe/http.ts'
+import { startProgress } from '../src/report/report.ts'
+import { startCluster } from './fakes/cluster.ts'
+import { inputsFor } from './helpers/poll.ts'
 
 test('while it waits, the gate says at once what to do, and then once a minute what is missing', async ({
   onTestFinished,
@@ -25,7 +26,7 @@ test('while it waits, the gate says at once what to do, and then once a minute w
     return
   }
   const inputs = { ...inputsFor('127.0.0.2', cluster), waitMs: 150_000 }
-  expect((await pollCluster(inputs, sendDirectly)).isOpen).toBe(false)
+  expect((await pollCluster(inputs, sendDirectly, startProgress(inputs))).outcome).toBe('failed')
   // The first round and the third are followed by a message.
   const [first = 0, second = 0, third = 0, fourth = 0] = rounds
   expect([first === 0, second > first, third === second, fourth > third]).toEqual(

@@ -1,16 +1,15 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { json } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
-import { SimulatedCluster, startCluster } from '../simulation/cluster.ts'
-import { runAction } from '../simulation/runner.ts'
-import { sendDirectly } from '../src/asking/http.ts'
-import { readQueueState } from '../src/asking/queues.ts'
-import { stepSucceeds } from '../src/judging/verdict.ts'
 import { pollCluster } from '../src/poll.ts'
-import { inputsFor, tryRaft } from './ask.ts'
+import { sendDirectly } from '../src/probe/http.ts'
+import { parseQueueState } from '../src/probe/queues.ts'
+import { FakeCluster, startCluster } from './fakes/cluster.ts'
+import { runAction } from './fakes/runner.ts'
+import { inputsFor, tryRaft } from './helpers/poll.ts'
 
 /** A cluster in which only n1 knows the queues, because it is the leader. */
-class QueueCluster extends SimulatedCluster {
+class QueueCluster extends FakeCluster {
   partitionCounts: Record<string, string> = { 'orders.fifo': '4', 'bills.fifo': '2' }
   questions = 0
 
@@ -43,7 +42,7 @@ async function run(generations: ('ready' | 'old')[], peers: string, queues: stri
   const cluster = await startCluster(generations, {}, new QueueCluster())
   const inputs = { ...inputsFor(peers, { port: cluster.port }), queues, waitMs }
   const verdict = await pollCluster(inputs, sendDirectly)
-  return [stepSucceeds(verdict), cluster.questions]
+  return [verdict.outcome !== 'failed', cluster.questions]
 }
 
 test('a node that is down does no harm once the cluster has all queues', async () => {
@@ -73,7 +72,7 @@ test('an old node that falls silent still fails the step', async () => {
     call === 'sqs_health' && node === 'n2' && ++rounds > 1 && 'no healthy upstream'
   const inputs = { ...inputsFor('127.0.0.2, 127.0.0.3', { port: cluster.port }), waitMs: 1_500 }
   const verdict = await pollCluster({ ...inputs, queues: ['orders.fifo'] }, sendDirectly)
-  expect([stepSucceeds(verdict), rounds > 1]).toEqual([false, true])
+  expect([verdict.outcome !== 'failed', rounds > 1]).toEqual([false, true])
 })
 
 test('a member that nobody asked fails the step, also while another node is down', async () => {
@@ -81,7 +80,10 @@ test('a member that nobody asked fails the step, also while another node is down
   cluster.members = (_, all) => [...all, { id: 'n2', host: '127.0.0.2' }]
   const inputs = { ...inputsFor(`127.0.0.2, ${DOWN}`, cluster), ...tryRaft(cluster) }
   const verdict = await pollCluster({ ...inputs, queues: ['orders.fifo'] }, sendDirectly)
-  expect([stepSucceeds(verdict), verdict.doubt?.cause]).toEqual([false, 'members-not-asked'])
+  expect([verdict.outcome !== 'failed', verdict.clusterFailure?.code]).toEqual([
+    false,
+    'unprobed-members',
+  ])
 })
 
 test('if all nodes are ready, nobody is asked for queues', async () => {
@@ -107,5 +109,5 @@ test.each([
   [403, '{"message":"missing Authorization header"}', 'forbidden'],
   [503, '{"message":"no raft leader currently available"}', 'unknown'],
 ])('HTTP %i %s means that a queue is %s', (statusCode, text, state) => {
-  expect(readQueueState({ statusCode, body: Buffer.from(text), isProxied: false })).toBe(state)
+  expect(parseQueueState({ statusCode, body: Buffer.from(text), isProxied: false })).toBe(state)
 })

@@ -25813,70 +25813,18 @@ function(e,t){for(var r=0;r<t.length;r++){var i=t[r];i.enumerable=i.enumerable||
 
 /***/ }),
 
-/***/ 2863:
-/***/ ((module, __unused_webpack___webpack_exports__, __nccwpck_require__) => {
-
-__nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
-/* harmony import */ var _src_asking_http_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8943);
-/* harmony import */ var _src_poll_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8938);
-/* harmony import */ var _src_reporting_log_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(48);
-/* harmony import */ var _src_reporting_report_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4276);
-/* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8246);
-/* harmony import */ var _report_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2217);
-/* harmony import */ var _steps_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4579);
-
-
-
-
-
-
-
-// Nothing is proven until every step has succeeded, however this process ends.
-process.exitCode = 1;
-try {
-    (0,_src_reporting_log_js__WEBPACK_IMPORTED_MODULE_6__/* .setOutput */ .uH)('proven', false);
-    const inputs = (0,_inputs_js__WEBPACK_IMPORTED_MODULE_3__/* .readCanaryInputs */ .k)();
-    const leaderBy = performance.now() + inputs.waitMs;
-    // Like the calls of the canary itself, this uses no proxy.
-    const gate = await (0,_src_poll_js__WEBPACK_IMPORTED_MODULE_1__/* .pollCluster */ .C)(inputs, _src_asking_http_js__WEBPACK_IMPORTED_MODULE_0__/* .sendDirectly */ .vh);
-    if (gate.isOpen) {
-        // From here on, a cancelled run has to delete the queue before it ends.
-        const end = new AbortController();
-        const cancel = () => end.abort();
-        process.on('SIGINT', cancel).on('SIGTERM', cancel);
-        // An election takes 3 s, and GitHub's runner kills a cancelled step after 10 s.
-        const limits = { leaderBy, deletionMs: 5_000 };
-        const outcome = await (0,_steps_js__WEBPACK_IMPORTED_MODULE_5__/* .takeSteps */ .x)(gate, inputs, limits, end.signal);
-        (0,_report_js__WEBPACK_IMPORTED_MODULE_4__/* .reportOutcome */ .Rq)(outcome, gate, inputs);
-        if ((0,_report_js__WEBPACK_IMPORTED_MODULE_4__/* .isProven */ .nn)(outcome)) {
-            (0,_src_reporting_log_js__WEBPACK_IMPORTED_MODULE_6__/* .setOutput */ .uH)('proven', true);
-            process.exitCode = 0;
-        }
-    }
-    else
-        (0,_src_reporting_report_js__WEBPACK_IMPORTED_MODULE_2__/* .reportVerdict */ .Ki)(gate, inputs);
-}
-catch (error) {
-    (0,_src_reporting_report_js__WEBPACK_IMPORTED_MODULE_2__/* .reportProblems */ .Tw)(error);
-}
-
-__webpack_async_result__();
-} catch(e) { __webpack_async_result__(e); } }, 1);
-
-/***/ }),
-
-/***/ 9240:
+/***/ 5670:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   I: () => (/* binding */ describeFailure),
 /* harmony export */   S: () => (/* binding */ explainFailure)
 /* harmony export */ });
-/* harmony import */ var _src_asking_time_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8890);
-/* harmony import */ var _src_reporting_fill_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9185);
-/* harmony import */ var _src_reporting_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(2110);
-/* harmony import */ var _src_reporting_text_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1903);
-/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3856);
+/* harmony import */ var _probe_deadline_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4304);
+/* harmony import */ var _report_format_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2011);
+/* harmony import */ var _report_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(2822);
+/* harmony import */ var _report_text_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5655);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3065);
 
 
 
@@ -25886,28 +25834,28 @@ __webpack_async_result__();
 function explainFailure(name, failure, inputs) {
     const { sign, first } = _failures_js__WEBPACK_IMPORTED_MODULE_1__/* .FAILURES */ .EM[failure.cause];
     const facts = collectFacts(failure, inputs);
-    const text = `Could not ${name}: ${describeFailure(failure, inputs)}. ${(0,_src_reporting_fill_js__WEBPACK_IMPORTED_MODULE_2__/* .fill */ .G)(first, facts)}`;
+    const text = `Could not ${name}: ${describeFailure(failure, inputs)}. ${(0,_report_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fill */ .G)(first, facts)}`;
     // Words of elastickv that were recognized are not in the text yet.
     return sign ? `${text}\n\nThe answer to ${facts.call} was ${facts.evidence}.` : text;
 }
 /** Says in half a sentence who failed, and what was seen. */
 function describeFailure(failure, inputs) {
-    const who = failure.node ? (0,_src_reporting_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNode */ .et)(failure.node) : 'the canary';
-    return `${who} ${(0,_src_reporting_fill_js__WEBPACK_IMPORTED_MODULE_2__/* .fill */ .G)(_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .FAILURES */ .EM[failure.cause].seen, collectFacts(failure, inputs))}`;
+    const who = failure.node ? (0,_report_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNode */ .et)(failure.node) : 'the canary';
+    return `${who} ${(0,_report_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fill */ .G)(_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .FAILURES */ .EM[failure.cause].seen, collectFacts(failure, inputs))}`;
 }
 /** What the words about a failure may mention. */
 const collectFacts = ({ call = '', evidence }, { queue, partitions, timeoutMs }) => ({
-    call: (0,_src_reporting_text_js__WEBPACK_IMPORTED_MODULE_4__/* .quote */ .hD)(call),
-    evidence: (0,_src_reporting_text_js__WEBPACK_IMPORTED_MODULE_4__/* .quote */ .hD)(evidence),
-    queue: (0,_src_reporting_text_js__WEBPACK_IMPORTED_MODULE_4__/* .quote */ .hD)(queue),
+    call: (0,_report_text_js__WEBPACK_IMPORTED_MODULE_4__/* .quote */ .hD)(call),
+    evidence: (0,_report_text_js__WEBPACK_IMPORTED_MODULE_4__/* .quote */ .hD)(evidence),
+    queue: (0,_report_text_js__WEBPACK_IMPORTED_MODULE_4__/* .quote */ .hD)(queue),
     partitions: `${partitions}`,
-    longerTimeout: (0,_src_reporting_fill_js__WEBPACK_IMPORTED_MODULE_2__/* .describeSetting */ .w)('timeout', (0,_src_asking_time_js__WEBPACK_IMPORTED_MODULE_0__/* .toDuration */ .Ah)(3 * timeoutMs)),
+    longerTimeout: (0,_report_format_js__WEBPACK_IMPORTED_MODULE_2__/* .describeSetting */ .w)('timeout', (0,_probe_deadline_js__WEBPACK_IMPORTED_MODULE_0__/* .formatDuration */ .a3)(3 * timeoutMs)),
 });
 
 
 /***/ }),
 
-/***/ 3856:
+/***/ 3065:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -26017,7 +25965,7 @@ function findCause(call, words) {
 
 /***/ }),
 
-/***/ 8246:
+/***/ 5725:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -26028,8 +25976,60 @@ __nccwpck_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 7 modules
 var core = __nccwpck_require__(1210);
-// EXTERNAL MODULE: ./src/inputs/nodes.ts + 1 modules
-var nodes = __nccwpck_require__(7004);
+// EXTERNAL MODULE: external "node:net"
+var external_node_net_ = __nccwpck_require__(7030);
+;// CONCATENATED MODULE: ./src/inputs/list.ts
+/**
+ * Splits a list at commas, spaces and line breaks. Throws an error where nothing stands beside a comma: a
+ * variable was probably not set, and an item of the list would be missed.
+ */
+function list_splitList(list, item) {
+    const entries = list.split(/\s*,\s*|\s+/);
+    const gap = entries.indexOf('');
+    if (gap < 0)
+        return entries;
+    const before = entries[gap - 1] ?? 'the start';
+    const after = entries.slice(gap).find(Boolean) ?? 'the end';
+    throw new Error(`found nothing between ${before} and ${after}, expected ${item}. Is a variable not set?`);
+}
+
+;// CONCATENATED MODULE: ./src/inputs/peers.ts
+
+
+/** Names a URL as people do: `kv01:9324`, or `front/kv01` without a port if it is the usual one. */
+const addressOf = (url) => (url.host + url.pathname).replace(/\/$/, '');
+/** Reads a list such as `n1=kv01, kv02:9325, n3=https://kv03.example`. */
+function parsePeers(list, defaultPort) {
+    if (!list)
+        throw new Error(`found nothing, expected ${EXAMPLES}`);
+    // There may be a password before the @, so nothing of the list is repeated.
+    if (list.includes('@'))
+        throw new Error(`found an @, expected ${EXAMPLES}`);
+    // "n1 = kv01" is one node. In "n1= kv02", the address of n1 is missing: a variable was not set.
+    const entries = list_splitList(list.replaceAll(' = ', '='), 'a node');
+    const nodes = entries.map((entry) => parseNode(entry, defaultPort));
+    const namesAndUrls = nodes.flatMap(({ name, url }) => [name || addressOf(url), url.href]);
+    const twice = namesAndUrls.find((text, index) => namesAndUrls.indexOf(text) < index);
+    if (twice)
+        throw new Error(`found ${twice} twice, expected a name and an address of its own for each node`);
+    return nodes;
+}
+const EXAMPLES = 'nodes such as kv01, kv01:9324, n1=kv01 or http://kv01:9324';
+const HOST = /^(\w[\w.-]*|\[[\da-f:]+\])(:[1-9]\d*)?$/i;
+const BASE_URL = /^https?:\/\/[\w[][\w.:/[\]-]*$/i;
+/** Reads `host`, `host:port` or a base URL, with an optional `name=` in front. */
+function parseNode(entry, defaultPort) {
+    const [, name = '', address = entry] = /^([\w.-]+)=(.+)$/.exec(entry) ?? [];
+    const [, host, port = `:${defaultPort}`] = HOST.exec(address) ?? [];
+    // Some paste the whole address of the health report.
+    const base = host ? `http://${host}${port}` : address.replace(/(\/sqs_health)?\/?$/, '/');
+    const url = BASE_URL.test(base) ? URL.parse(base) : null;
+    // A URL turns 10.0.0.010 into 10.0.0.8.
+    if (!url || ((0,external_node_net_.isIPv4)(url.hostname) && !address.includes(url.hostname)))
+        throw new Error(`found "${entry}", expected ${EXAMPLES}`);
+    return { name, url, isListed: true };
+}
+
 // EXTERNAL MODULE: ./src/inputs/reader.ts
 var inputs_reader = __nccwpck_require__(9066);
 ;// CONCATENATED MODULE: ./src/inputs/inputs.ts
@@ -26049,7 +26049,7 @@ function readInputs(reader = new InputReader()) {
 function readClusterInputs(reader) {
     const defaultPort = reader.readOptional('default-port', '9324', parsePort);
     return {
-        peers: reader.read('peers', (text) => (0,nodes/* parseNodes */.L9)(text, defaultPort)) ?? [],
+        peers: reader.read('peers', (text) => parsePeers(text, defaultPort)) ?? [],
         defaultPort,
         raft: reader.readOptional('raft-port', '', parseRaftPort),
         capability: reader.readOptional('capability', 'htfifo', parseWord),
@@ -26077,11 +26077,11 @@ function parsePort(text, alternative = '') {
 }
 function parseRaftPort(text) {
     if (!text)
-        return { mode: 'try', ports: [50_051] };
+        return { mode: 'best-effort', ports: [50_051] };
     if (text === 'none')
-        return { mode: 'skip', ports: [] };
+        return { mode: 'off', ports: [] };
     const ports = text.split(',').map((port) => parsePort(port, ', or none'));
-    return { mode: 'require', ports };
+    return { mode: 'strict', ports };
 }
 const TIME = 'a time such as 500ms, 3s or 10m';
 function parseDuration(text) {
@@ -26092,7 +26092,7 @@ function parseDuration(text) {
 /** A timeout of 0 would always be over. */
 const parseTimeout = (text) => parseDuration((0,inputs_reader/* expectMatch */.rV)(text, /[1-9]/, TIME));
 
-;// CONCATENATED MODULE: ./canary/inputs.ts
+;// CONCATENATED MODULE: ./src/canary/inputs.ts
 
 
 
@@ -26121,7 +26121,59 @@ function parseSecret(text) {
 
 /***/ }),
 
-/***/ 2217:
+/***/ 707:
+/***/ ((module, __unused_webpack___webpack_exports__, __nccwpck_require__) => {
+
+__nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4074);
+/* harmony import */ var _probe_http_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7198);
+/* harmony import */ var _report_log_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(6472);
+/* harmony import */ var _report_report_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1407);
+/* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5725);
+/* harmony import */ var _report_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7132);
+/* harmony import */ var _steps_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4966);
+
+
+
+
+
+
+
+// Nothing is proven until every step has succeeded, however this process ends.
+process.exitCode = 1;
+try {
+    (0,_report_log_js__WEBPACK_IMPORTED_MODULE_6__/* .setOutput */ .uH)('proven', false);
+    const inputs = (0,_inputs_js__WEBPACK_IMPORTED_MODULE_3__/* .readCanaryInputs */ .k)();
+    const leaderDeadline = performance.now() + inputs.waitMs;
+    // Like the calls of the canary itself, this uses no proxy.
+    const gate = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_0__/* .pollCluster */ .C)(inputs, _probe_http_js__WEBPACK_IMPORTED_MODULE_1__/* .sendDirectly */ .vh, (0,_report_report_js__WEBPACK_IMPORTED_MODULE_2__/* .startProgress */ .ot)(inputs));
+    if (gate.outcome === 'passed') {
+        // From here on, a cancelled run has to delete the queue before it ends.
+        const end = new AbortController();
+        const cancel = () => end.abort();
+        process.on('SIGINT', cancel).on('SIGTERM', cancel);
+        // An election takes 3 s, and GitHub's runner kills a cancelled step after 10 s.
+        const limits = { leaderDeadline, deletionMs: 5_000 };
+        const outcome = await (0,_steps_js__WEBPACK_IMPORTED_MODULE_5__/* .runSteps */ .r)(gate, inputs, limits, end.signal);
+        (0,_report_js__WEBPACK_IMPORTED_MODULE_4__/* .reportOutcome */ .Rq)(outcome, gate, inputs);
+        if ((0,_report_js__WEBPACK_IMPORTED_MODULE_4__/* .isProven */ .nn)(outcome)) {
+            (0,_report_log_js__WEBPACK_IMPORTED_MODULE_6__/* .setOutput */ .uH)('proven', true);
+            process.exitCode = 0;
+        }
+    }
+    else
+        (0,_report_report_js__WEBPACK_IMPORTED_MODULE_2__/* .reportVerdict */ .Ki)(gate, inputs);
+}
+catch (error) {
+    (0,_report_report_js__WEBPACK_IMPORTED_MODULE_2__/* .reportProblems */ .Tw)(error);
+}
+
+__webpack_async_result__();
+} catch(e) { __webpack_async_result__(e); } }, 1);
+
+/***/ }),
+
+/***/ 7132:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -26130,10 +26182,10 @@ function parseSecret(text) {
 /* harmony export */   nn: () => (/* binding */ isProven)
 /* harmony export */ });
 /* unused harmony export describeRest */
-/* harmony import */ var _src_reporting_report_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4276);
-/* harmony import */ var _src_reporting_summary_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6994);
-/* harmony import */ var _src_reporting_text_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(1903);
-/* harmony import */ var _explain_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9240);
+/* harmony import */ var _report_report_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1407);
+/* harmony import */ var _report_summary_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7994);
+/* harmony import */ var _report_text_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5655);
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5670);
 
 
 
@@ -26147,21 +26199,21 @@ const toRow = ({ name, result, failure }) => [
 ];
 /** Shows people whether the cluster is proven, and on what that rests, or else what to do. */
 function reportOutcome(outcome, gate, inputs) {
-    const table = (0,_src_reporting_text_js__WEBPACK_IMPORTED_MODULE_3__/* .toTable */ .MR)(['Step', 'Result'], outcome.steps.map(toRow));
+    const table = (0,_report_text_js__WEBPACK_IMPORTED_MODULE_3__/* .toTable */ .MR)(['Step', 'Result'], outcome.steps.map(toRow));
     if (isProven(outcome)) {
         const headline = 'Proven: this cluster serves partitioned FIFO queues';
-        (0,_src_reporting_summary_js__WEBPACK_IMPORTED_MODULE_1__/* .showResult */ .L)({ mark: '✅', headline, note: describeConditions(gate, inputs), table });
+        (0,_report_summary_js__WEBPACK_IMPORTED_MODULE_1__/* .showResult */ .L)({ mark: '✅', headline, note: describeConditions(gate, inputs), table });
     }
     else {
         const headline = 'Not proven: this cluster may not serve partitioned FIFO queues';
-        (0,_src_reporting_summary_js__WEBPACK_IMPORTED_MODULE_1__/* .showResult */ .L)({ mark: '❌', headline, advice: advise(outcome, inputs), table });
+        (0,_report_summary_js__WEBPACK_IMPORTED_MODULE_1__/* .showResult */ .L)({ mark: '❌', headline, advice: advise(outcome, inputs), table });
     }
 }
 /** Says what has to be true for the queues of the user to work, too. */
-function describeConditions({ ignoresUnlisted }, { queue }) {
-    const sameMap = `If your nodes have the \`--sqsFifoPartitionMap\` flag, this holds for your own queues as long as the flag is the same on every node, and puts them on the same Raft groups as ${(0,_src_reporting_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(queue)}.`;
+function describeConditions({ discovery }, { queue }) {
+    const sameMap = `If your nodes have the \`--sqsFifoPartitionMap\` flag, this holds for your own queues as long as the flag is the same on every node, and puts them on the same Raft groups as ${(0,_report_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(queue)}.`;
     const wholeList = 'Only the nodes in `peers` were asked: make sure that it lists the whole cluster.';
-    return ignoresUnlisted ? `${sameMap} ${wholeList}` : sameMap;
+    return discovery !== 'members' ? `${sameMap} ${wholeList}` : sameMap;
 }
 /** Says what to do about the first step that failed, and what is left in the cluster. */
 function advise({ steps, queueIs }, inputs) {
@@ -26170,8 +26222,8 @@ function advise({ steps, queueIs }, inputs) {
     const failed = steps.find(({ failure }) => failure);
     if (!failed?.failure)
         return rest;
-    const explanation = (0,_explain_js__WEBPACK_IMPORTED_MODULE_2__/* .explainFailure */ .S)(failed.name, failed.failure, inputs);
-    return `${explanation}\n\n${rest} ${(0,_src_reporting_report_js__WEBPACK_IMPORTED_MODULE_0__/* .describeRetry */ .eV)()}`.trim();
+    const explanation = (0,_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .explainFailure */ .S)(failed.name, failed.failure, inputs);
+    return `${explanation}\n\n${rest} ${(0,_report_report_js__WEBPACK_IMPORTED_MODULE_0__/* .describeRetry */ .eV)()}`.trim();
 }
 /** Says whether anything is left in the cluster. */
 function describeRest(queueIs, queue) {
@@ -26181,35 +26233,39 @@ function describeRest(queueIs, queue) {
         case 'deleted':
             return 'The canary has left no queue behind.';
         case 'perhaps there':
-            return `The canary may have left its queue ${(0,_src_reporting_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(queue)} behind. The next run deletes it first.`;
+            return `The canary may have left its queue ${(0,_report_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(queue)} behind. The next run deletes it first.`;
     }
 }
 
 
 /***/ }),
 
-/***/ 4579:
+/***/ 4966:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
-  x: () => (/* binding */ takeSteps)
+  r: () => (/* binding */ runSteps)
 });
 
 // EXTERNAL MODULE: external "node:timers/promises"
 var promises_ = __nccwpck_require__(8500);
-// EXTERNAL MODULE: ./src/reporting/headline.ts
-var headline = __nccwpck_require__(8440);
-// EXTERNAL MODULE: ./src/reporting/log.ts
-var log = __nccwpck_require__(48);
+// EXTERNAL MODULE: ./src/report/headline.ts
+var headline = __nccwpck_require__(4512);
+// EXTERNAL MODULE: ./src/report/log.ts
+var log = __nccwpck_require__(6472);
+// EXTERNAL MODULE: ./src/canary/advice.ts
+var advice = __nccwpck_require__(5670);
+// EXTERNAL MODULE: ./src/report/text.ts
+var report_text = __nccwpck_require__(5655);
 // EXTERNAL MODULE: ./node_modules/@aws-sdk/client-sqs/dist-cjs/index.js
 var dist_cjs = __nccwpck_require__(8868);
-// EXTERNAL MODULE: ./src/troubles/errors.ts
-var errors = __nccwpck_require__(8985);
-// EXTERNAL MODULE: ./canary/failures.ts
-var failures = __nccwpck_require__(3856);
-;// CONCATENATED MODULE: ./canary/client.ts
+// EXTERNAL MODULE: ./src/probe/errors.ts
+var errors = __nccwpck_require__(835);
+// EXTERNAL MODULE: ./src/canary/failures.ts
+var failures = __nccwpck_require__(3065);
+;// CONCATENATED MODULE: ./src/canary/client.ts
 
 
 
@@ -26264,13 +26320,11 @@ function findFailure(error, call, node) {
     // With a status, somebody else answered, such as a load balancer. Without one, the connection failed.
     const { $metadata } = error;
     const status = $metadata?.httpStatusCode;
-    const evidence = status ? `HTTP ${status}` : (0,errors/* recognizeError */.D)(error).evidence;
+    const evidence = status ? `HTTP ${status}` : ((0,errors/* classifyError */.f)(error).evidence ?? '');
     return { cause: 'unanswered', node, call, evidence };
 }
 
-// EXTERNAL MODULE: ./src/reporting/text.ts
-var reporting_text = __nccwpck_require__(1903);
-;// CONCATENATED MODULE: ./canary/deletion.ts
+;// CONCATENATED MODULE: ./src/canary/cleanup.ts
 
 
 
@@ -26290,7 +26344,7 @@ async function deleteQueue(nodes, inputs, limitMs) {
         // Done if a node answers, and none lists the queue. A node that does not answer is ignored.
         const failedDeletion = errors.find(({ failure }) => failure.call !== 'ListQueues');
         if (!failedDeletion && wereListed.length > 0 && !wereListed.includes(true))
-            return `the cluster does not list ${(0,reporting_text/* quote */.hD)(inputs.queue)}`;
+            return `the cluster does not list ${(0,report_text/* quote */.hD)(inputs.queue)}`;
         if (performance.now() >= endsAt) {
             const evidence = 'the queue was still there';
             throw (failedDeletion ??
@@ -26313,13 +26367,11 @@ async function deleteIfListed({ node, sqs, name, url }) {
     return true; // Only the next list shows whether it is gone.
 }
 
-// EXTERNAL MODULE: ./canary/explain.ts
-var explain = __nccwpck_require__(9240);
 // EXTERNAL MODULE: external "node:util"
 var external_node_util_ = __nccwpck_require__(7975);
-// EXTERNAL MODULE: ./src/reporting/names.ts
-var names = __nccwpck_require__(2110);
-;// CONCATENATED MODULE: ./canary/queue.ts
+// EXTERNAL MODULE: ./src/report/names.ts
+var names = __nccwpck_require__(2822);
+;// CONCATENATED MODULE: ./src/canary/operations.ts
 
 
 
@@ -26358,7 +26410,7 @@ async function createQueue(client, partitions) {
         Attributes,
         tags: { [CANARY_TAG]: 'true' },
     });
-    return `${(0,reporting_text/* quote */.hD)(client.name)} with ${partitions} partitions, through ${(0,names/* nameNode */.et)(client.node)}`;
+    return `${(0,report_text/* quote */.hD)(client.name)} with ${partitions} partitions, through ${(0,names/* nameNode */.et)(client.node)}`;
 }
 /** Expects the queue to answer through every node, with all of its partitions. */
 async function findQueue(clients, partitions) {
@@ -26420,9 +26472,9 @@ async function receiveMessages(clients, messages) {
     return `${messages.length} messages, through one node after the other`;
 }
 
-// EXTERNAL MODULE: ./canary/report.ts
-var report = __nccwpck_require__(2217);
-;// CONCATENATED MODULE: ./canary/steps.ts
+// EXTERNAL MODULE: ./src/canary/report.ts
+var report = __nccwpck_require__(7132);
+;// CONCATENATED MODULE: ./src/canary/steps.ts
 
 
 
@@ -26436,7 +26488,7 @@ var report = __nccwpck_require__(2217);
  * Takes one step after the other until one fails. After the attempt to create the queue, whatever happens,
  * the queue is deleted.
  */
-async function takeSteps(gate, inputs, { leaderBy, deletionMs }, signal) {
+async function runSteps(gate, inputs, { leaderDeadline, deletionMs }, signal) {
     const steps = [];
     function show(step) {
         steps.push(step);
@@ -26450,7 +26502,7 @@ async function takeSteps(gate, inputs, { leaderBy, deletionMs }, signal) {
         }
         catch (error) {
             const failure = toFailure(error);
-            show({ name, result: (0,explain/* describeFailure */.I)(failure, inputs), failure });
+            show({ name, result: (0,advice/* describeFailure */.I)(failure, inputs), failure });
             return failure;
         }
     }
@@ -26460,7 +26512,7 @@ async function takeSteps(gate, inputs, { leaderBy, deletionMs }, signal) {
     const [first] = clients;
     const messages = nameMessages(partitions);
     show({ name: 'check the nodes', result: (0,headline/* writeHeadline */.m)(gate, inputs.capability) });
-    await waitForLeader(first, leaderBy);
+    await waitForLeader(first, leaderDeadline);
     const cleanupFailure = await take('clean up after earlier runs', () => deleteQueue(nodes, inputs, deletionMs));
     if (cleanupFailure)
         return { steps, queueIs: 'not created' };
@@ -26484,7 +26536,7 @@ async function takeSteps(gate, inputs, { leaderBy, deletionMs }, signal) {
     await (0,promises_.setTimeout)(10);
     if (signal.aborted && !failure && !deletionFailure) {
         const cancelled = { cause: 'cancelled', evidence: '' };
-        show({ name: 'finish', result: (0,explain/* describeFailure */.I)(cancelled, inputs), failure: cancelled });
+        show({ name: 'finish', result: (0,advice/* describeFailure */.I)(cancelled, inputs), failure: cancelled });
     }
     const mayBeLeft = deletionFailure || (failure && mayStillCreateQueue(failure));
     return { steps, queueIs: mayBeLeft ? 'perhaps there' : 'deleted' };
@@ -26497,78 +26549,479 @@ const toFailure = (error) => error instanceof failures/* StepError */.zg ? error
 
 /***/ }),
 
-/***/ 933:
+/***/ 9066:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   dz: () => (/* binding */ InputError),
+/* harmony export */   i_: () => (/* binding */ InputReader),
+/* harmony export */   rV: () => (/* binding */ expectMatch)
+/* harmony export */ });
+/* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1210);
+
+/** Tells the user what is wrong with the inputs, in a line for each. */
+class InputError extends Error {
+}
+/** Reads inputs, and collects what is wrong with them, so that the user learns all of it at once. */
+class InputReader {
+    problems = [];
+    textOf;
+    /** By default, the inputs are those that GitHub's runner gives to an action. */
+    constructor(textOf = _actions_core__WEBPACK_IMPORTED_MODULE_0__/* .getInput */ .V4) {
+        this.textOf = textOf;
+    }
+    /** Reads an input. Returns nothing if it is wrong. */
+    read(name, parse) {
+        try {
+            return parse(this.textOf(name).trim());
+        }
+        catch (error) {
+            this.problems.push(`${name}: ${error.message}`);
+            return;
+        }
+    }
+    /** Reads an input that has a default. That counts if the input is empty, or wrong. */
+    readOptional(name, byDefault, parse) {
+        return this.read(name, (text) => parse(text || byDefault)) ?? parse(byDefault);
+    }
+    /** Throws an InputError if an input was wrong. */
+    throwProblems() {
+        if (this.problems.length > 0)
+            throw new InputError(this.problems.join('\n'));
+    }
+}
+/** Returns a text if it has the expected form. */
+function expectMatch(text, pattern, expected) {
+    if (pattern.test(text))
+        return text;
+    throw new Error(`found "${text}", expected ${expected}`);
+}
+
+
+/***/ }),
+
+/***/ 182:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   i: () => (/* binding */ isReady),
+/* harmony export */   j: () => (/* binding */ isBehindReverseProxy)
+/* harmony export */ });
+/** An `https` URL or a path implies a reverse proxy: elastickv serves only plain HTTP at `/`. */
+const isBehindReverseProxy = ({ url }) => url.protocol === 'https:' || url.pathname !== '/';
+/** A node is ready when it advertises the capability. */
+const isReady = ({ health }) => health.status === 'advertises';
+
+
+/***/ }),
+
+/***/ 1723:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   I: () => (/* binding */ kindOf)
+/* harmony export */ });
+/* unused harmony export FAILURE_KINDS */
+/** The only place where a failure code gets its meaning for the verdict. */
+const FAILURE_KINDS = {
+    'too-old': 'not-ready',
+    'too-old-image': 'not-ready',
+    'missing-capability': 'not-ready',
+    unhealthy: 'not-ready',
+    refused: 'outage',
+    'all-refused': 'outage',
+    'tunnel-refused': 'outage',
+    reset: 'outage',
+    'tunnel-reset': 'outage',
+    'connect-failed': 'outage',
+    'response-timeout': 'outage',
+    'server-error': 'outage',
+    'not-a-member': 'outage',
+    'sqs-port-closed': 'configuration',
+    'multiple-addresses': 'configuration',
+    'dns-error': 'configuration',
+    'member-dns-error': 'configuration',
+    'expects-http': 'configuration',
+    'expects-https': 'configuration',
+    'https-redirect': 'configuration',
+    'not-http': 'configuration',
+    'bad-certificate': 'configuration',
+    'proxy-error': 'configuration',
+    'login-required': 'configuration',
+    'invalid-response': 'configuration',
+    'request-failed': 'configuration',
+    'membership-mismatch': 'membership',
+    'raft-unavailable': 'membership',
+    'unprobed-members': 'membership',
+    'single-node': 'membership',
+};
+/** The kind of a failure, if there is one. */
+const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
+
+
+/***/ }),
+
+/***/ 5446:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Ic: () => (/* binding */ locateMembers),
+/* harmony export */   U9: () => (/* binding */ isLoopback),
+/* harmony export */   X5: () => (/* binding */ endpointOf),
+/* harmony export */   qP: () => (/* binding */ mergeMembers),
+/* harmony export */   w4: () => (/* binding */ hostOf),
+/* harmony export */   zL: () => (/* binding */ findRaftIds)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+
+/** Identifies a node's host. All names that resolve to the same address get the same value. */
+const hostOf = ({ resolvedAddress, url }) => resolvedAddress ?? url.hostname;
+/**
+ * Identifies a node: two names with the same address and port are one node. The exceptions are a
+ * reverse proxy and port 80 (an ingress), which can route by host name or path.
+ */
+const endpointOf = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .j)(node) || node.url.port === ''
+    ? node.url.href
+    : `${hostOf(node)}:${node.url.port}`;
+/** Whether a node's address is the runner itself: a test container or an SSH tunnel. */
+const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAddress);
+/** Merges member lists in linear time, keeping the order in which IDs first appear. */
+function mergeMembers(lists) {
+    const hostsById = new Map();
+    for (const list of lists)
+        for (const { id, host } of list)
+            addTo(hostsById, id, host);
+    return [...hostsById].flatMap(([id, hosts]) => [...hosts].map((host) => ({ id, host })));
+}
+/** Matches members to hosts, using the DNS results of the probes. */
+function locateMembers(members, probed) {
+    const hostsByName = new Map(probed.map((node) => [node.url.hostname, hostOf(node)]));
+    const resolve = ({ host }) => hostsByName.get(host) ?? host;
+    const hostsById = new Map();
+    for (const member of members)
+        addTo(hostsById, member.id, resolve(member));
+    return { members, hostsById, hosts: new Set(members.map(resolve)), resolve };
+}
+/** Maps each host name that has exactly one member to that member's Raft ID. */
+function findRaftIds(members) {
+    const ids = new Map();
+    for (const { id, host } of members)
+        ids.set(host, ids.has(host) ? undefined : id);
+    return ids;
+}
+function addTo(sets, key, value) {
+    if (!sets.get(key)?.add(value))
+        sets.set(key, new Set([value]));
+}
+
+
+/***/ }),
+
+/***/ 4074:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
-  K8: () => (/* binding */ askCluster),
-  qf: () => (/* binding */ isOnRunner),
-  i_: () => (/* binding */ isReady)
+  C: () => (/* binding */ pollCluster)
 });
 
-// EXTERNAL MODULE: ./src/inputs/nodes.ts + 1 modules
-var inputs_nodes = __nccwpck_require__(7004);
-// EXTERNAL MODULE: ./src/troubles/errors.ts
-var errors = __nccwpck_require__(8985);
-// EXTERNAL MODULE: ./src/asking/http.ts + 1 modules
-var http = __nccwpck_require__(8943);
-;// CONCATENATED MODULE: ./src/asking/health.ts
+// EXTERNAL MODULE: external "node:timers/promises"
+var promises_ = __nccwpck_require__(8500);
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+;// CONCATENATED MODULE: ./src/policy/discovery.ts
+
+/** Returns a node to probe for each member host that has not been probed directly. */
+function findUnprobedNodes(probed, members, inputs) {
+    // A reverse proxy may forward to a different node than the member on its own host.
+    const direct = probed.filter((node) => !(0,model/* isBehindReverseProxy */.j)(node));
+    const hosts = new Set(members.map(({ host }) => host));
+    for (const { url } of direct)
+        hosts.delete(url.hostname);
+    const port = inferSqsPort(inputs);
+    return [...hosts].flatMap((host) => {
+        // A host that is invalid in a URL can't be probed. The coverage check reports its member.
+        const url = URL.parse(`http://${host}:${port}`);
+        return url ? [{ name: '', url, isListed: false }] : [];
+    });
+}
+/** The port that all listed nodes share, or else `default-port`. */
+function inferSqsPort({ peers, defaultPort }) {
+    const ports = new Set(peers.map((node) => ((0,model/* isBehindReverseProxy */.j)(node) ? defaultPort : Number(node.url.port || 80))));
+    const [port = defaultPort] = ports;
+    return ports.size === 1 ? port : defaultPort;
+}
+
+;// CONCATENATED MODULE: ./src/policy/queues.ts
+/** Nodes of one cluster agree, but `peers` may mix two, so a definite "no" outranks a "yes". */
+const PRECEDENCE = ['missing', 'not partitioned', 'partitioned', 'forbidden'];
+/** Combines the nodes' answers about one queue. */
+const mergeAnswers = (name, answers) => ({
+    name,
+    state: PRECEDENCE.find((state) => answers.includes(state)) ?? 'unknown',
+});
+
+// EXTERNAL MODULE: ./src/policy/failures.ts
+var failures = __nccwpck_require__(1723);
+// EXTERNAL MODULE: ./src/policy/identity.ts
+var identity = __nccwpck_require__(5446);
+;// CONCATENATED MODULE: ./src/policy/required-nodes.ts
+
+
+
+/** Decides whether the reported members can be probed from the runner, or only counted. */
+function classifyDiscovery(probed, cluster, mode) {
+    if (mode === 'off')
+        return 'off';
+    if (cluster.members.length === 0)
+        return 'unavailable';
+    const areMembersRoutable = probed.some((node) => node.isListed ? cluster.hosts.has((0,identity/* hostOf */.w4)(node)) : runsElastickv(node));
+    return areMembersRoutable || mode === 'strict' ? 'members' : 'count-only';
+}
+/**
+ * Returns the listed nodes, followed by the discovered ones. A member on a host that is already
+ * covered is probably the same node under another address, so it is added only if it alone
+ * reports not ready.
+ */
+function findRequiredNodes(probed, discovery) {
+    const required = probed.filter(({ isListed }) => isListed);
+    if (discovery !== 'members')
+        return required;
+    const coveredHosts = new Set(required.map(identity/* hostOf */.w4));
+    const notReadyHosts = new Set(required.filter(reportsNotReady).map(identity/* hostOf */.w4));
+    for (const node of probed.filter(({ isListed }) => !isListed)) {
+        const host = (0,identity/* hostOf */.w4)(node);
+        const isNewlyNotReady = reportsNotReady(node) && !notReadyHosts.has(host);
+        if (isNewlyNotReady || !coveredHosts.has(host))
+            required.push(node);
+        if (isNewlyNotReady)
+            notReadyHosts.add(host);
+        coveredHosts.add(host);
+    }
+    return required;
+}
+/** Whether elastickv itself reported that it is not ready. */
+const reportsNotReady = ({ health }) => (0,failures/* kindOf */.I)(health.failure) === 'not-ready';
+const runsElastickv = (node) => (0,model/* isReady */.i)(node) || reportsNotReady(node) || node.membership.members.length > 0;
+
+;// CONCATENATED MODULE: ./src/policy/agreement.ts
+
+/**
+ * Returns a check that a ready node belongs to the same cluster as the others. In strict mode, it
+ * must report every member. Otherwise, it only must not have been rebuilt as a single-node cluster.
+ */
+function createAgreementCheck(probed, cluster, mode) {
+    const claimedHosts = findHostsClaimedByOthers(probed, cluster);
+    return (node) => {
+        const { members, failure } = node.membership;
+        if (members.length === 0)
+            return mode === 'strict' ? failure : undefined;
+        const host = (0,identity/* hostOf */.w4)(node);
+        const disagrees = mode === 'strict'
+            ? new Set(members.map(({ id }) => id)).size < cluster.hostsById.size
+            : claimedHosts.has(host) && members.every((member) => cluster.resolve(member) === host);
+        return disagrees ? { code: 'membership-mismatch', members } : undefined;
+    };
+}
+/** Compares hosts rather than Raft IDs, because two clusters in one list can share IDs. */
+function findHostsClaimedByOthers(probed, cluster) {
+    const claimed = new Set();
+    for (const node of probed) {
+        const hosts = new Set(node.membership.members.map(cluster.resolve));
+        // A removed node that is still running reports the members without itself. Ignore its list.
+        const isMember = hosts.delete((0,identity/* hostOf */.w4)(node));
+        if (isMember)
+            for (const host of hosts)
+                claimed.add(host);
+    }
+    return claimed;
+}
+
+;// CONCATENATED MODULE: ./src/policy/coverage.ts
+
+/** Returns a failure if anything indicates that the cluster has nodes other than the required ones. */
+function checkCoverage(required, cluster, discovery, mode) {
+    const nodes = [...new Map(required.map((node) => [(0,identity/* endpointOf */.X5)(node), node])).values()];
+    if (discovery === 'members') {
+        const members = findUnmatchedMembers(nodes, cluster);
+        if (members.length > 0)
+            return { code: 'unprobed-members', members };
+    }
+    if (discovery === 'count-only' && nodes.length < cluster.hostsById.size)
+        return { code: 'unprobed-members', members: cluster.members };
+    // A lone address may be a load balancer. On the loopback, it is usually an image under test.
+    const isLoneAddress = nodes.length === 1 && !nodes.every(identity/* isLoopback */.U9);
+    if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
+        return { code: 'single-node' };
+    return undefined;
+}
+/**
+ * Pairs each member with a distinct node on its host, and returns the members left over. If kv01
+ * runs two members, probing kv01:9324, kv02:9324 and kv02:9325 leaves one, although the counts match.
+ */
+function findUnmatchedMembers(nodes, { members, hostsById }) {
+    const freeNodes = new Map();
+    const adjust = (host, change) => freeNodes.set(host, (freeNodes.get(host) ?? 0) + change);
+    for (const node of nodes)
+        adjust((0,identity/* hostOf */.w4)(node), 1);
+    // Members with one candidate host go first, so that a member with two can't take their node.
+    const candidates = [...hostsById].toSorted(([, a], [, b]) => a.size - b.size);
+    const unmatched = new Set();
+    for (const [id, hosts] of candidates) {
+        const host = [...freeNodes.keys()].find((host) => hosts.has(host) && freeNodes.get(host));
+        if (host === undefined)
+            unmatched.add(id);
+        else
+            adjust(host, -1);
+    }
+    return members.filter(({ id }) => unmatched.has(id));
+}
+
+;// CONCATENATED MODULE: ./src/policy/diagnosis.ts
+
+
+const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout']);
+/** Returns a function that makes a health failure more specific, given the rest of the cluster. */
+function createDiagnosis(required, cluster) {
+    const { members, hosts } = cluster;
+    const isStandalone = required.length === 1 && members.length < 2;
+    const haveAllRefused = required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused');
+    const doPeersMatchMembers = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
+    // A reverse proxy or an unresolved name could still lead to a member.
+    const isNotAMember = (node) => doPeersMatchMembers &&
+        node.resolvedAddress !== undefined &&
+        !(0,model/* isBehindReverseProxy */.j)(node) &&
+        !hosts.has(node.resolvedAddress);
+    return (node, failure) => {
+        const { code } = failure;
+        // A labeled loopback address, as in `kv03=127.0.0.1:9003`, suggests an SSH tunnel.
+        const isTunnel = node.name !== '' && (0,identity/* isLoopback */.U9)(node);
+        if (code === 'too-old' && isStandalone && (0,identity/* isLoopback */.U9)(node))
+            return { ...failure, code: 'too-old-image' };
+        if (code === 'dns-error' && !node.isListed)
+            return { ...failure, code: 'member-dns-error' };
+        if (code === 'refused' && node.membership.members.length > 0)
+            return { code: 'sqs-port-closed' };
+        if (code === 'refused' && isTunnel)
+            return { code: 'tunnel-refused' };
+        if (code === 'reset' && isTunnel)
+            return { code: 'tunnel-reset' };
+        if (NO_RESPONSE.has(code) && isNotAMember(node))
+            return { code: 'not-a-member', members, cause: failure };
+        return haveAllRefused ? { code: 'all-refused' } : failure;
+    };
+}
+
+;// CONCATENATED MODULE: ./src/policy/verdict.ts
+
+
+
+
+
+
+
+/** Works out which nodes are required, and what is wrong with each of them or with the cluster. */
+function evaluate(probed, members, mode) {
+    const cluster = (0,identity/* locateMembers */.Ic)((0,identity/* mergeMembers */.qP)([members]), probed);
+    const discovery = classifyDiscovery(probed, cluster, mode);
+    const required = findRequiredNodes(probed, discovery);
+    const diagnose = createDiagnosis(required, cluster);
+    const checkAgreement = createAgreementCheck(probed, cluster, mode);
+    const raftIds = (0,identity/* findRaftIds */.zL)(cluster.members);
+    const nodes = required.map((node) => ({
+        ...node,
+        raftId: raftIds.get(node.url.hostname),
+        failure: node.health.failure ? diagnose(node, node.health.failure) : checkAgreement(node),
+    }));
+    const needsCoverage = nodes.some(model/* isReady */.i) && nodes.every((node) => (0,model/* isReady */.i)(node) || (0,failures/* kindOf */.I)(node.failure) === 'outage');
+    const clusterFailure = needsCoverage
+        ? checkCoverage(required, cluster, discovery, mode)
+        : undefined;
+    return { nodes, discovery, clusterFailure };
+}
+/**
+ * The gate passes if there is no failure. It passes with a warning if every failure is an outage
+ * and every queue in `queues` already exists, because the release then creates none.
+ */
+function decide(evaluation, queues = []) {
+    if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
+        return { ...evaluation, outcome: 'passed', queues: [] };
+    if (hasOnlyOutages(evaluation) && allExist(queues))
+        return { ...evaluation, outcome: 'passed-with-warning', queues };
+    return { ...evaluation, outcome: 'failed', queues };
+}
+/** Whether there is an outage and no other failure. */
+function hasOnlyOutages(evaluation) {
+    const kinds = failureKinds(evaluation);
+    return kinds.length > 0 && kinds.every((kind) => kind === 'outage');
+}
+const failureKinds = ({ nodes, clusterFailure }) => [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => (0,failures/* kindOf */.I)(one) ?? []);
+const allExist = (queues) => queues.length > 0 && queues.every(({ state }) => state === 'partitioned');
+
+// EXTERNAL MODULE: ./src/probe/dns.ts + 1 modules
+var dns = __nccwpck_require__(9257);
+// EXTERNAL MODULE: ./src/probe/deadline.ts
+var probe_deadline = __nccwpck_require__(4304);
+// EXTERNAL MODULE: ./src/probe/errors.ts
+var errors = __nccwpck_require__(835);
+// EXTERNAL MODULE: ./src/probe/http.ts + 1 modules
+var http = __nccwpck_require__(7198);
+;// CONCATENATED MODULE: ./src/probe/health.ts
 
 
 /** Asks a node for its health report. */
-async function askHealth(node, capability, send, limit) {
+async function probeHealth(node, capability, send, deadline) {
     const headers = {
         accept: 'application/json', // Otherwise, a new elastickv answers like an old one.
         'user-agent': 'htfifo-gate', // Some proxies refuse a request without it.
     };
     try {
-        return readHealth(await send(node, { path: 'sqs_health', headers }, limit), capability);
+        return parseHealth(await send(node, { path: 'sqs_health', headers }, deadline), capability);
     }
     catch (error) {
-        const status = limit.signal.aborted ? 'timeout' : 'unreachable';
-        return { status, capabilities: [], trouble: (0,errors/* recognizeError */.D)(error) };
+        const status = deadline.signal.aborted ? 'timeout' : 'unreachable';
+        return { status, capabilities: [], failure: (0,errors/* classifyError */.f)(error) };
     }
 }
 /** Finds out what a response means. Only a clear yes is `advertises`. */
-function readHealth(response, capability) {
+function parseHealth(response, capability) {
     const { statusCode, location, body } = response;
     const text = `${body}`.trim();
     const evidence = `HTTP ${statusCode} ${(location || text).slice(0, 60)}`.trim();
     if (statusCode !== 200)
-        return { status: 'http-error', capabilities: [], trouble: findHttpTrouble(response, evidence) };
-    const causeIfMissing = capability === 'htfifo' ? 'old' : 'lacks-capability';
+        return { status: 'http-error', capabilities: [], failure: classifyStatus(response, evidence) };
+    const causeIfMissing = capability === 'htfifo' ? 'too-old' : 'missing-capability';
     // Before there was a list of capabilities, this was the whole report.
     if (text === 'ok')
-        return troubled('legacy', causeIfMissing, capability);
+        return failed('legacy', causeIfMissing, capability);
     const report = body.length <= http/* MAX_BODY_BYTES */.YK && parseJson(text);
     const capabilities = report?.capabilities;
     if (!Array.isArray(capabilities) || capabilities.some((item) => typeof item !== 'string'))
-        return troubled('malformed', response.isProxied ? 'proxy' : 'no-report', evidence);
+        return failed('malformed', response.isProxied ? 'proxy-error' : 'invalid-response', evidence);
     const { status = 'ok' } = report;
     if (status !== 'ok')
-        return troubled('unhealthy', 'unhealthy', `${status}`, capabilities);
+        return failed('unhealthy', 'unhealthy', `${status}`, capabilities);
     if (!capabilities.includes(capability))
-        return troubled('missing-capability', causeIfMissing, capability, capabilities);
+        return failed('missing-capability', causeIfMissing, capability, capabilities);
     return { status: 'advertises', capabilities };
 }
 /** elastickv answers with the status 200 or not at all. So this finds out who else has answered. */
-function findHttpTrouble(response, evidence) {
+function classifyStatus(response, evidence) {
     const { statusCode, location = '', body, isProxied } = response;
     if (isProxied)
-        return { cause: 'proxy', evidence };
+        return { code: 'proxy-error', evidence };
     if (/^https:.*\/sqs_health$/.test(location))
-        return { cause: 'redirect', evidence: location };
+        return { code: 'https-redirect', evidence: location };
     // Any other redirect leads to a page for people, which is usually a login.
     if (location || statusCode === 401 || statusCode === 403)
-        return { cause: 'login', evidence };
+        return { code: 'login-required', evidence };
     // Servers for https answer a request by http in this way.
     if (statusCode === 400 && /https/i.test(`${body}`))
-        return { cause: 'speaks-https', evidence };
-    return { cause: statusCode >= 500 ? 'unavailable' : 'no-report', evidence };
+        return { code: 'expects-https', evidence };
+    return { code: statusCode >= 500 ? 'server-error' : 'invalid-response', evidence };
 }
-const troubled = (status, cause, evidence, capabilities = []) => ({ status, capabilities, trouble: { cause, evidence } });
+const failed = (status, code, evidence, capabilities = []) => ({ status, capabilities, failure: { code, evidence } });
 function parseJson(text) {
     try {
         return JSON.parse(text);
@@ -26578,8 +27031,6 @@ function parseJson(text) {
     }
 }
 
-// EXTERNAL MODULE: ./src/asking/lookup.ts + 1 modules
-var lookup = __nccwpck_require__(5487);
 // EXTERNAL MODULE: external "node:http2"
 var external_node_http2_ = __nccwpck_require__(2467);
 ;// CONCATENATED MODULE: ./node_modules/@bufbuild/protobuf/dist/esm/wire/varint.js
@@ -27875,9 +28326,7 @@ function assertFloat32(arg) {
     }
 }
 
-// EXTERNAL MODULE: ./src/asking/time.ts
-var time = __nccwpck_require__(8890);
-;// CONCATENATED MODULE: ./src/asking/raft.ts
+;// CONCATENATED MODULE: ./src/probe/raft.ts
 
 
 
@@ -27890,24 +28339,24 @@ const MAX_MEMBERS_BYTES = 65_536;
  * Asks a host for the members of its cluster, at the port of each Raft group. Each port has a limit of its own,
  * within that for the node.
  */
-async function askMembers(host, ports, portLimitMs, nodeLimit) {
+async function queryMembers(host, ports, portLimitMs, nodeLimit) {
     try {
-        const groups = await Promise.all(ports.map((port) => askGroup(host, port, portLimitMs, nodeLimit)));
+        const groups = await Promise.all(ports.map((port) => queryGroup(host, port, portLimitMs, nodeLimit)));
         return { members: groups.flat() };
     }
     catch (error) {
-        return { members: [], trouble: (0,errors/* recognizeError */.D)(error) };
+        return { members: [], failure: (0,errors/* classifyError */.f)(error) };
     }
 }
 /** Asks a Raft listener for the members of its group, by a gRPC call with an empty message. */
-async function askGroup(host, port, portLimitMs, nodeLimit) {
+async function queryGroup(host, port, portLimitMs, nodeLimit) {
     const portEnd = new AbortController();
     const signal = AbortSignal.any([nodeLimit.signal, portEnd.signal]);
     // The signal also has to end a connection that nobody answers: session.destroy() does not. The types
     // of connect() do not know that it passes these options on to the socket.
     const options = {
         signal,
-        lookup: lookup/* lookupHost */.$$,
+        lookup: dns/* lookupHost */.$$,
         // If the host has an IPv4 and an IPv6 address, the second one is tried after this time. Usually, that is
         // more than a second, so that a packet that was lost on the way to the first one can come again.
         autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * portLimitMs),
@@ -27935,8 +28384,12 @@ async function askGroup(host, port, portLimitMs, nodeLimit) {
         return readFields(message, 1).map((member) => readMember(member, host));
     }
     catch (error) {
-        const reason = signal.aborted ? (0,time/* toTimeError */.B0)(!session.connecting, portLimitMs) : error;
-        throw new errors/* TroubleError */.W('no-members', `${port}`, (0,errors/* recognizeError */.D)(reason));
+        const cause = signal.aborted ? (0,probe_deadline/* toTimeoutError */.L8)(!session.connecting, portLimitMs) : error;
+        throw new errors/* ProbeError */.B({
+            code: 'raft-unavailable',
+            evidence: `${port}`,
+            cause: (0,errors/* classifyError */.f)(cause),
+        });
     }
     finally {
         session.destroy();
@@ -27946,9 +28399,9 @@ async function askGroup(host, port, portLimitMs, nodeLimit) {
  * Reads a member that the node at a host has named. In elastickv, it is
  * `message Member { string id = 1; string address = 2; string suffrage = 3; }`.
  */
-function readMember(message, askedHost) {
+function readMember(message, reportingHost) {
     // A node that listens on all interfaces may name no host that others could use.
-    const address = readText(message, 2).replace(/^(0\.0\.0\.0|\[::\])?:/, `${askedHost}:`);
+    const address = readText(message, 2).replace(/^(0\.0\.0\.0|\[::\])?:/, `${reportingHost}:`);
     const host = URL.parse(`http://${address}`)?.hostname ?? address;
     return { id: readText(message, 1), host };
 }
@@ -27967,76 +28420,255 @@ function readFields(message, field) {
     return values;
 }
 
-;// CONCATENATED MODULE: ./src/asking/cluster.ts
+;// CONCATENATED MODULE: ./src/probe/node.ts
 
 
 
 
-
-/** Whether a node advertises the capability. */
-const isReady = ({ health }) => health.status === 'advertises';
-/** Whether the address of a node leads to this runner itself. */
-const isOnRunner = ({ machine }) => /^(127\.|::1$)/.test(machine);
 /**
- * Asks the nodes of the list, then the members that they name at other hosts, until nobody names a new one.
- * If nobody names any, those that were known before still count.
+ * Most firewalls drop packets to the Raft port, and a passing run shouldn't wait out the whole
+ * `timeout` for it. A listener answers in milliseconds, and a lost packet is resent after 1 s.
  */
-async function askCluster(inputs, known, send) {
-    const port = findPortOfMembers(inputs);
-    // Behind a front, there may be another node than the member that runs on the same host.
-    const withoutFront = inputs.peers.filter((node) => !(0,inputs_nodes/* hasFront */.cM)(node));
-    const hosts = new Set(withoutFront.map(({ url }) => url.hostname));
-    const nodes = [];
-    let members = known;
-    let due = inputs.peers;
-    while (due.length > 0) {
-        nodes.push(...(await Promise.all(due.map((node) => askNode(node, inputs, send)))));
-        const named = nodes.flatMap(({ membership }) => membership.members);
-        if (named.length > 0)
-            members = named;
-        due = [];
-        for (const { host } of members) {
-            if (hosts.has(host))
-                continue;
-            hosts.add(host);
-            // A cluster may name a host that no URL can have. Then nobody can be asked there.
-            const url = URL.parse(`http://${host}:${port}`);
-            if (url)
-                due.push({ name: '', url, isListed: false });
-        }
-    }
-    return { nodes, members };
-}
-/** The port for members that the list lacks: the one that all nodes of the list share, or else the default. */
-function findPortOfMembers({ peers, defaultPort }) {
-    const ports = new Set(peers.map((node) => ((0,inputs_nodes/* hasFront */.cM)(node) ? defaultPort : Number(node.url.port || 80))));
-    const [port = defaultPort] = ports;
-    return ports.size === 1 ? port : defaultPort;
-}
-/**
- * How long a Raft port may take, unless `raft-port` is set. Where a firewall drops the packets to it, a green
- * run must not wait for the whole `timeout`. Whoever answers there does so in milliseconds, and a lost packet
- * comes again after one second.
- */
-const RAFT_LIMIT_MS = 1_500;
-/** Asks a node for its health, and at the same time for the members of its cluster. */
-async function askNode(node, inputs, send) {
+const BEST_EFFORT_RAFT_TIMEOUT_MS = 1_500;
+/** Probes a node's health endpoint and Raft ports concurrently, within `timeout`. */
+async function probeNode(node, inputs, send) {
     const { capability, raft, timeoutMs } = inputs;
-    const limit = (0,time/* startLimit */.iP)(timeoutMs);
+    const deadline = (0,probe_deadline/* startDeadline */.db)(timeoutMs);
     const startedAt = performance.now();
     const { hostname } = node.url;
-    const raftLimitMs = raft.mode === 'try' ? Math.min(timeoutMs, RAFT_LIMIT_MS) : timeoutMs;
-    const membership = askMembers(hostname, raft.ports, raftLimitMs, limit);
-    const machine = (0,lookup/* findMachine */.xZ)(hostname, limit.signal);
-    const health = await askHealth(node, capability, send, limit);
+    const raftTimeoutMs = raft.mode === 'strict' ? timeoutMs : Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS);
+    const membership = queryMembers(hostname, raft.ports, raftTimeoutMs, deadline);
+    const address = (0,dns/* resolveAddress */.tG)(hostname, deadline.signal);
+    const health = await probeHealth(node, capability, send, deadline);
     const latencyMs = Math.round(performance.now() - startedAt);
-    return { ...node, health, latencyMs, machine: await machine, membership: await membership };
+    return {
+        ...node,
+        health,
+        latencyMs,
+        resolvedAddress: await address,
+        membership: await membership,
+    };
+}
+
+;// CONCATENATED MODULE: ./src/probe/queues.ts
+
+/** Asks nodes whether their cluster has these partitioned queues. */
+function lookUpQueues(names, nodes, send, timeoutMs) {
+    const deadline = (0,probe_deadline/* startDeadline */.db)(timeoutMs);
+    return Promise.all(names.map((name) => Promise.all(nodes.map((node) => lookUpQueue(name, node, send, deadline)))));
+}
+async function lookUpQueue(name, node, send, deadline) {
+    const headers = {
+        'content-type': 'application/x-amz-json-1.0',
+        'user-agent': 'htfifo-gate',
+        'x-amz-target': 'AmazonSQS.GetQueueAttributes',
+    };
+    const body = JSON.stringify({
+        QueueUrl: new URL(name, node.url),
+        AttributeNames: ['PartitionCount'],
+    });
+    try {
+        return parseQueueState(await send(node, { path: '', headers, body }, deadline));
+    }
+    catch {
+        return 'unknown'; // There was no answer, or none in JSON.
+    }
+}
+/** Finds out what a response says of a queue. */
+function parseQueueState({ statusCode, body }) {
+    const { Attributes, message } = JSON.parse(`${body}`);
+    if (statusCode === 200)
+        return Attributes?.PartitionCount > 1 ? 'partitioned' : 'not partitioned';
+    if (statusCode === 403)
+        return 'forbidden';
+    return message === 'queue does not exist' ? 'missing' : 'unknown';
+}
+
+;// CONCATENATED MODULE: ./src/poll.ts
+
+
+
+
+
+
+
+
+
+const POLL_INTERVAL_MS = 1_000;
+/** Polls the cluster until the step passes or `wait` runs out. */
+async function pollCluster(inputs, send, onRetry) {
+    const { peers, raft, timeoutMs, waitMs } = inputs;
+    (0,dns/* configureDns */._j)(peers.length, timeoutMs);
+    const endsAt = performance.now() + waitMs;
+    let members = [];
+    let hasSeenNotReady = false;
+    for (;;) {
+        const probed = [];
+        for (let wave = peers; wave.length > 0; wave = findUnprobedNodes(probed, members, inputs)) {
+            probed.push(...(await Promise.all(wave.map((node) => probeNode(node, inputs, send)))));
+            const reported = probed.flatMap(({ membership }) => membership.members);
+            if (reported.length > 0)
+                members = reported;
+        }
+        const evaluation = evaluate(probed, members, raft.mode);
+        hasSeenNotReady ||= evaluation.nodes.some(reportsNotReady);
+        const names = !hasSeenNotReady && hasOnlyOutages(evaluation) ? inputs.queues : [];
+        const answers = await lookUpQueues(names, evaluation.nodes.filter(model/* isReady */.i), send, timeoutMs);
+        const queues = names.map((name, index) => mergeAnswers(name, answers[index] ?? []));
+        const verdict = decide(evaluation, queues);
+        const remainingMs = endsAt - performance.now();
+        if (verdict.outcome !== 'failed' || remainingMs <= 0)
+            return verdict;
+        onRetry?.(verdict, remainingMs);
+        await (0,promises_.setTimeout)(POLL_INTERVAL_MS);
+    }
 }
 
 
 /***/ }),
 
-/***/ 8943:
+/***/ 4304:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   L8: () => (/* binding */ toTimeoutError),
+/* harmony export */   a3: () => (/* binding */ formatDuration),
+/* harmony export */   db: () => (/* binding */ startDeadline)
+/* harmony export */ });
+/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(835);
+
+/** Begins a time limit now. */
+function startDeadline(timeoutMs) {
+    const end = new AbortController();
+    setTimeout(() => end.abort(), timeoutMs).unref();
+    return { timeoutMs, signal: end.signal };
+}
+/** Says what did not happen before the time was over. */
+const toTimeoutError = (isConnected, timeoutMs) => isConnected
+    ? new _errors_js__WEBPACK_IMPORTED_MODULE_0__/* .ProbeError */ .B({ code: 'response-timeout', evidence: formatDuration(timeoutMs) })
+    : new _errors_js__WEBPACK_IMPORTED_MODULE_0__/* .ProbeError */ .B({
+        code: 'connect-failed',
+        evidence: `no connection within ${formatDuration(timeoutMs)}`,
+    });
+/** Writes a time as people do: `3s` or `500ms`. */
+const formatDuration = (ms) => ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`;
+
+
+/***/ }),
+
+/***/ 9257:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  _j: () => (/* binding */ configureDns),
+  $$: () => (/* binding */ lookupHost),
+  Bb: () => (/* binding */ lookupNode),
+  tG: () => (/* binding */ resolveAddress)
+});
+
+;// CONCATENATED MODULE: external "node:dns"
+const external_node_dns_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:dns");
+// EXTERNAL MODULE: external "node:net"
+var external_node_net_ = __nccwpck_require__(7030);
+var external_node_net_default = /*#__PURE__*/__nccwpck_require__.n(external_node_net_);
+// EXTERNAL MODULE: ./src/probe/errors.ts
+var errors = __nccwpck_require__(835);
+;// CONCATENATED MODULE: ./src/probe/dns.ts
+
+
+
+/** Prepares this process for asking many nodes, so that a slow lookup or a dead address does not delay the others. */
+function configureDns(nodeCount, timeoutMs) {
+    // A lookup that hangs holds a thread, and Node.js uses only half of its threads for lookups. Each node
+    // is looked up three times at once: for its health, for its members, and to recognize its machine. On a
+    // Node.js from before 22.18, this comes too late. Only the command may run on one.
+    process.env.UV_THREADPOOL_SIZE ??= `${Math.max(32, 6 * nodeCount)}`;
+    // A silent name server is asked each second, until the time of the nodes is over. (Linux asks at most five
+    // times.) By default, it would hold this process for 10 s.
+    process.env.RES_OPTIONS ??= `timeout:1 attempts:${Math.ceil(timeoutMs / 1_000)}`;
+    external_node_net_default().setDefaultAutoSelectFamily(true); // Some switch it off in NODE_OPTIONS.
+    // If a name has an IPv4 and an IPv6 address, each gets half of the time, and by default only 250 ms. With
+    // the extra millisecond, the limit of the node is over first, which is reported as a timeout.
+    external_node_net_default().setDefaultAutoSelectFamilyAttemptTimeout(Math.ceil(timeoutMs / 2) + 1);
+}
+/** Looks up the host of a connection. */
+const lookupHost = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, all: true, order: 'ipv4first' }, callback);
+/** The same for a node without a front. Fails if its name stands for several machines: each could be another node. */
+const lookupNode = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
+    if (!error && !isOneHost(addresses)) {
+        const list = new Set(addresses.map(({ address }) => address));
+        error = new errors/* ProbeError */.B({ code: 'multiple-addresses', evidence: [...list].join(', ') });
+    }
+    callback(error, addresses);
+});
+/**
+ * Finds out which machine a host name stands for, so that two names of one machine are recognized. It is
+ * its IP address; or the name itself, if that is unknown here or stands for several machines.
+ */
+function resolveAddress(host, signal) {
+    const name = host.replace(/[[\]]/g, ''); // A URL has brackets around an IPv6 address.
+    return new Promise((resolve) => {
+        signal.addEventListener('abort', () => resolve(undefined));
+        (0,external_node_dns_namespaceObject.lookup)(name, { all: true, order: 'ipv4first' }, (_error, addresses = []) => {
+            const [first] = addresses;
+            resolve(first && isOneHost(addresses) ? first.address : undefined);
+        });
+    });
+}
+/** A machine may have an IPv4 and an IPv6 address, and an address may be listed twice. */
+function isOneHost(addresses) {
+    const hosts = new Set(addresses.map(({ address }) => address));
+    const families = new Set(addresses.map(({ family }) => family));
+    return hosts.size === families.size;
+}
+
+
+/***/ }),
+
+/***/ 835:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   B: () => (/* binding */ ProbeError),
+/* harmony export */   f: () => (/* binding */ classifyError)
+/* harmony export */ });
+/** Carries an already classified failure through an API that only passes errors. */
+class ProbeError extends Error {
+    failure;
+    constructor(failure) {
+        super(failure.evidence);
+        this.failure = failure;
+    }
+}
+/** Matched against an error's code and message. The first match wins. */
+const PATTERNS = [
+    [/ECONNREFUSED/, 'refused'],
+    [/ECONNRESET|EPIPE/, 'reset'],
+    [/EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'connect-failed'],
+    [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
+    [/wrong.version/i, 'expects-http'],
+    [/HPE_/, 'not-http'],
+    [/CERT|UNABLE_TO/, 'bad-certificate'],
+];
+/** Maps any network error to a failure. */
+function classifyError(error) {
+    if (error instanceof ProbeError)
+        return error.failure;
+    const { errors, cause, code, message } = error;
+    // Node.js aggregates the errors of a host's addresses, and undici wraps errors in vaguer ones.
+    const inner = errors?.[0] ?? cause;
+    if (inner)
+        return classifyError(inner);
+    const match = PATTERNS.find(([pattern]) => pattern.test(`${code} ${message}`));
+    return { code: match?.[1] ?? 'request-failed', evidence: message };
+}
+
+
+/***/ }),
+
+/***/ 7198:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -28055,13 +28687,13 @@ var external_node_http_default = /*#__PURE__*/__nccwpck_require__.n(external_nod
 // EXTERNAL MODULE: external "node:https"
 var external_node_https_ = __nccwpck_require__(4708);
 var external_node_https_default = /*#__PURE__*/__nccwpck_require__.n(external_node_https_);
-// EXTERNAL MODULE: ./src/inputs/nodes.ts + 1 modules
-var nodes = __nccwpck_require__(7004);
-// EXTERNAL MODULE: ./src/asking/lookup.ts + 1 modules
-var lookup = __nccwpck_require__(5487);
-// EXTERNAL MODULE: ./src/asking/time.ts
-var time = __nccwpck_require__(8890);
-;// CONCATENATED MODULE: ./src/asking/http.ts
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/probe/deadline.ts
+var probe_deadline = __nccwpck_require__(4304);
+// EXTERNAL MODULE: ./src/probe/dns.ts + 1 modules
+var dns = __nccwpck_require__(9257);
+;// CONCATENATED MODULE: ./src/probe/http.ts
 
 
 
@@ -28071,15 +28703,15 @@ var time = __nccwpck_require__(8890);
 /** What elastickv answers to the gate is far shorter. */
 const MAX_BODY_BYTES = 1_024;
 /** Sends it to the node itself, over a connection of its own. Follows no redirect. */
-const sendDirectly = async (node, { path, headers, body }, limit) => {
+const sendDirectly = async (node, { path, headers, body }, deadline) => {
     const url = new URL(path, node.url);
     const client = url.protocol === 'https:' ? (external_node_https_default()) : (external_node_http_default());
     const request = client.request(url, {
         method: body ? 'POST' : 'GET',
         headers,
         agent: false,
-        lookup: (0,nodes/* hasFront */.cM)(node) ? lookup/* lookupHost */.$$ : lookup/* lookupNode */.Bb,
-        signal: limit.signal,
+        lookup: (0,model/* isBehindReverseProxy */.j)(node) ? dns/* lookupHost */.$$ : dns/* lookupNode */.Bb,
+        signal: deadline.signal,
     });
     let isConnected = false;
     request.once('socket', (socket) => {
@@ -28095,8 +28727,8 @@ const sendDirectly = async (node, { path, headers, body }, limit) => {
         return { statusCode, location: headers.location, body, isProxied: false };
     }
     catch (error) {
-        if (limit.signal.aborted)
-            throw (0,time/* toTimeError */.B0)(isConnected, limit.limitMs);
+        if (deadline.signal.aborted)
+            throw (0,probe_deadline/* toTimeoutError */.L8)(isConnected, deadline.timeoutMs);
         throw error;
     }
 };
@@ -28114,716 +28746,90 @@ async function readBody(body, maxBytes) {
 
 /***/ }),
 
-/***/ 5487:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  xZ: () => (/* binding */ findMachine),
-  $$: () => (/* binding */ lookupHost),
-  Bb: () => (/* binding */ lookupNode),
-  NZ: () => (/* binding */ prepareLookups)
-});
-
-;// CONCATENATED MODULE: external "node:dns"
-const external_node_dns_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:dns");
-// EXTERNAL MODULE: external "node:net"
-var external_node_net_ = __nccwpck_require__(7030);
-var external_node_net_default = /*#__PURE__*/__nccwpck_require__.n(external_node_net_);
-// EXTERNAL MODULE: ./src/troubles/errors.ts
-var errors = __nccwpck_require__(8985);
-;// CONCATENATED MODULE: ./src/asking/lookup.ts
-
-
-
-/** Prepares this process for asking many nodes, so that a slow lookup or a dead address does not delay the others. */
-function prepareLookups(nodeCount, timeoutMs) {
-    // A lookup that hangs holds a thread, and Node.js uses only half of its threads for lookups. Each node
-    // is looked up three times at once: for its health, for its members, and to recognize its machine. On a
-    // Node.js from before 22.18, this comes too late. Only the command may run on one.
-    process.env.UV_THREADPOOL_SIZE ??= `${Math.max(32, 6 * nodeCount)}`;
-    // A silent name server is asked each second, until the time of the nodes is over. (Linux asks at most five
-    // times.) By default, it would hold this process for 10 s.
-    process.env.RES_OPTIONS ??= `timeout:1 attempts:${Math.ceil(timeoutMs / 1_000)}`;
-    external_node_net_default().setDefaultAutoSelectFamily(true); // Some switch it off in NODE_OPTIONS.
-    // If a name has an IPv4 and an IPv6 address, each gets half of the time, and by default only 250 ms. With
-    // the extra millisecond, the limit of the node is over first, which is reported as a timeout.
-    external_node_net_default().setDefaultAutoSelectFamilyAttemptTimeout(Math.ceil(timeoutMs / 2) + 1);
-}
-/** Looks up the host of a connection. */
-const lookupHost = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, all: true, order: 'ipv4first' }, callback);
-/** The same for a node without a front. Fails if its name stands for several machines: each could be another node. */
-const lookupNode = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
-    if (!error && !isOneMachine(addresses)) {
-        const list = new Set(addresses.map(({ address }) => address));
-        error = new errors/* TroubleError */.W('several-machines', [...list].join(', '));
-    }
-    callback(error, addresses);
-});
-/**
- * Finds out which machine a host name stands for, so that two names of one machine are recognized. It is
- * its IP address; or the name itself, if that is unknown here or stands for several machines.
- */
-function findMachine(host, signal) {
-    const name = host.replace(/[[\]]/g, ''); // A URL has brackets around an IPv6 address.
-    return new Promise((resolve) => {
-        signal.addEventListener('abort', () => resolve(name));
-        (0,external_node_dns_namespaceObject.lookup)(name, { all: true, order: 'ipv4first' }, (_error, addresses = []) => {
-            const [first] = addresses;
-            resolve(first && isOneMachine(addresses) ? first.address : name);
-        });
-    });
-}
-/** A machine may have an IPv4 and an IPv6 address, and an address may be listed twice. */
-function isOneMachine(addresses) {
-    const hosts = new Set(addresses.map(({ address }) => address));
-    const families = new Set(addresses.map(({ family }) => family));
-    return hosts.size === families.size;
-}
-
-
-/***/ }),
-
-/***/ 8890:
+/***/ 2296:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Ah: () => (/* binding */ toDuration),
-/* harmony export */   B0: () => (/* binding */ toTimeError),
-/* harmony export */   iP: () => (/* binding */ startLimit)
-/* harmony export */ });
-/* harmony import */ var _troubles_errors_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8985);
-
-/** Begins a time limit now. */
-function startLimit(limitMs) {
-    const end = new AbortController();
-    setTimeout(() => end.abort(), limitMs).unref();
-    return { limitMs, signal: end.signal };
-}
-/** Says what did not happen before the time was over. */
-const toTimeError = (isConnected, limitMs) => isConnected
-    ? new _troubles_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .TroubleError */ .W('no-answer', toDuration(limitMs))
-    : new _troubles_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .TroubleError */ .W('not-reached', `no connection within ${toDuration(limitMs)}`);
-/** Writes a time as people do: `3s` or `500ms`. */
-const toDuration = (ms) => (ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`);
-
-
-/***/ }),
-
-/***/ 7004:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  cM: () => (/* binding */ hasFront),
-  L9: () => (/* binding */ parseNodes)
-});
-
-// UNUSED EXPORTS: addressOf
-
-// EXTERNAL MODULE: external "node:net"
-var external_node_net_ = __nccwpck_require__(7030);
-;// CONCATENATED MODULE: ./src/inputs/list.ts
-/**
- * Splits a list at commas, spaces and line breaks. Throws an error where nothing stands beside a comma: a
- * variable was probably not set, and an item of the list would be missed.
- */
-function splitList(list, item) {
-    const entries = list.split(/\s*,\s*|\s+/);
-    const gap = entries.indexOf('');
-    if (gap < 0)
-        return entries;
-    const before = entries[gap - 1] ?? 'the start';
-    const after = entries.slice(gap).find(Boolean) ?? 'the end';
-    throw new Error(`found nothing between ${before} and ${after}, expected ${item}. Is a variable not set?`);
-}
-
-;// CONCATENATED MODULE: ./src/inputs/nodes.ts
-
-
-/**
- * Whether a reverse proxy or a load balancer stands before a node: its URL is `https`, or has a path. The
- * host name of a front may have several IP addresses. That of a node may not, because each could be another node.
- */
-const hasFront = ({ url }) => url.protocol === 'https:' || url.pathname !== '/';
-/** Names a URL as people do: `kv01:9324`, or `front/kv01` without a port if it is the usual one. */
-const addressOf = (url) => (url.host + url.pathname).replace(/\/$/, '');
-/** Reads a list such as `n1=kv01, kv02:9325, n3=https://kv03.example`. */
-function parseNodes(list, defaultPort) {
-    if (!list)
-        throw new Error(`found nothing, expected ${EXAMPLES}`);
-    // There may be a password before the @, so nothing of the list is repeated.
-    if (list.includes('@'))
-        throw new Error(`found an @, expected ${EXAMPLES}`);
-    // "n1 = kv01" is one node. In "n1= kv02", the address of n1 is missing: a variable was not set.
-    const entries = splitList(list.replaceAll(' = ', '='), 'a node');
-    const nodes = entries.map((entry) => parseNode(entry, defaultPort));
-    const namesAndUrls = nodes.flatMap(({ name, url }) => [name || addressOf(url), url.href]);
-    const twice = namesAndUrls.find((text, index) => namesAndUrls.indexOf(text) < index);
-    if (twice)
-        throw new Error(`found ${twice} twice, expected a name and an address of its own for each node`);
-    return nodes;
-}
-const EXAMPLES = 'nodes such as kv01, kv01:9324, n1=kv01 or http://kv01:9324';
-const HOST = /^(\w[\w.-]*|\[[\da-f:]+\])(:[1-9]\d*)?$/i;
-const BASE_URL = /^https?:\/\/[\w[][\w.:/[\]-]*$/i;
-/** Reads `host`, `host:port` or a base URL, with an optional `name=` in front. */
-function parseNode(entry, defaultPort) {
-    const [, name = '', address = entry] = /^([\w.-]+)=(.+)$/.exec(entry) ?? [];
-    const [, host, port = `:${defaultPort}`] = HOST.exec(address) ?? [];
-    // Some paste the whole address of the health report.
-    const base = host ? `http://${host}${port}` : address.replace(/(\/sqs_health)?\/?$/, '/');
-    const url = BASE_URL.test(base) ? URL.parse(base) : null;
-    // A URL turns 10.0.0.010 into 10.0.0.8.
-    if (!url || ((0,external_node_net_.isIPv4)(url.hostname) && !address.includes(url.hostname)))
-        throw new Error(`found "${entry}", expected ${EXAMPLES}`);
-    return { name, url, isListed: true };
-}
-
-
-/***/ }),
-
-/***/ 9066:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   dz: () => (/* binding */ InputError),
-/* harmony export */   i_: () => (/* binding */ InputReader),
-/* harmony export */   rV: () => (/* binding */ expectMatch)
-/* harmony export */ });
-/* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1210);
-
-/** Tells the user what is wrong with the inputs, in a line for each. */
-class InputError extends Error {
-}
-/** Reads inputs, and collects what is wrong with them, so that the user learns all of it at once. */
-class InputReader {
-    problems = [];
-    textOf;
-    /** By default, the inputs are those that GitHub's runner gives to an action. */
-    constructor(textOf = _actions_core__WEBPACK_IMPORTED_MODULE_0__/* .getInput */ .V4) {
-        this.textOf = textOf;
-    }
-    /** Reads an input. Returns nothing if it is wrong. */
-    read(name, parse) {
-        try {
-            return parse(this.textOf(name).trim());
-        }
-        catch (error) {
-            this.problems.push(`${name}: ${error.message}`);
-            return;
-        }
-    }
-    /** Reads an input that has a default. That counts if the input is empty, or wrong. */
-    readOptional(name, byDefault, parse) {
-        return this.read(name, (text) => parse(text || byDefault)) ?? parse(byDefault);
-    }
-    /** Throws an InputError if an input was wrong. */
-    throwProblems() {
-        if (this.problems.length > 0)
-            throw new InputError(this.problems.join('\n'));
-    }
-}
-/** Returns a text if it has the expected form. */
-function expectMatch(text, pattern, expected) {
-    if (pattern.test(text))
-        return text;
-    throw new Error(`found "${text}", expected ${expected}`);
-}
-
-
-/***/ }),
-
-/***/ 3366:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   H: () => (/* binding */ closesGate),
-/* harmony export */   _: () => (/* binding */ findDoubt)
-/* harmony export */ });
-/* harmony import */ var _asking_cluster_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(933);
-/* harmony import */ var _inputs_nodes_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7004);
-/* harmony import */ var _troubles_words_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8037);
-/* harmony import */ var _members_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(983);
-
-
-
-
-/** Finds out whether the cluster may have nodes that were not asked. */
-function findDoubt(nodes, members, ignoresUnlisted, mode) {
-    if (members.length > 0) {
-        // Where the names of the members lead nowhere, only the numbers can be compared.
-        if (ignoresUnlisted && countMembers(members) <= countNodes(nodes))
-            return;
-        // In that case, nobody here knows which of them were asked.
-        const unasked = ignoresUnlisted ? members : findMembersWithoutAddress(nodes, members);
-        if (unasked.length === 0)
-            return;
-        return { cause: 'members-not-asked', evidence: (0,_members_js__WEBPACK_IMPORTED_MODULE_3__/* .describeMembers */ .lb)(unasked) };
-    }
-    if (mode !== 'try')
-        return;
-    // Nobody names the members of the cluster, so nobody confirms that the list has all of them. The first
-    // node is an example of why.
-    const { evidence = '', reason } = nodes[0]?.membership.trouble ?? {};
-    if (countNodes(nodes) > 1)
-        return { cause: 'only-list', evidence, reason };
-    // On the runner, a single node may be all there is, for example in a test of its image.
-    const cause = nodes.every(_asking_cluster_js__WEBPACK_IMPORTED_MODULE_0__/* .isOnRunner */ .qf) ? 'only-runner' : 'single-node';
-    return { cause, evidence, reason };
-}
-/** Whether a doubt closes the gate. In the usual network, nobody names the members, and the list has to do. */
-const closesGate = (doubt) => doubt !== undefined && 'but' in _troubles_words_js__WEBPACK_IMPORTED_MODULE_2__/* .DOUBTS */ .g[doubt.cause];
-/**
- * Gives each member one of the addresses that were asked on its machine, and returns the members that get
- * none. For example, kv01 runs two members, and kv02 runs one. If kv01:9324, kv02:9324 and kv02:9325 were asked,
- * a member on kv01 gets none, although there are three addresses.
- */
-function findMembersWithoutAddress(nodes, members) {
-    const machinesById = new Map();
-    for (const { id, machine } of members)
-        machinesById.set(id, new Set([...(machinesById.get(id) ?? []), machine]));
-    // The nodes may disagree on which machine a member runs. Those for which there is only one choose first:
-    // otherwise, a member with two machines could take the address that another one needs.
-    const ids = [...machinesById].toSorted(([, a], [, b]) => a.size - b.size);
-    const free = new Map(nodes.map((node) => [addressKey(node), node.machine]));
-    const withoutAddress = new Set();
-    for (const [id, machines] of ids) {
-        const [address] = [...free].find(([, machine]) => machines.has(machine)) ?? [];
-        if (address)
-            free.delete(address);
-        else
-            withoutAddress.add(id);
-    }
-    return members.filter(({ id }) => withoutAddress.has(id));
-}
-/** Counts a member once that several nodes have named. */
-const countMembers = (members) => new Set(members.map(({ id }) => id)).size;
-/** Counts a node once that was asked under two names. */
-const countNodes = (nodes) => new Set(nodes.map(addressKey)).size;
-/**
- * Two names of one address have the same key. But a front tells several nodes apart by their URLs, and so does
- * an ingress, at port 80, which a URL leaves out.
- */
-const addressKey = (node) => (0,_inputs_nodes_js__WEBPACK_IMPORTED_MODULE_1__/* .hasFront */ .cM)(node) || node.url.port === '' ? node.url.href : `${node.machine}:${node.url.port}`;
-
-
-/***/ }),
-
-/***/ 983:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Ic: () => (/* binding */ locateMembers),
-/* harmony export */   Q$: () => (/* binding */ findRaftId),
-/* harmony export */   lb: () => (/* binding */ describeMembers)
-/* harmony export */ });
-/** Finds the machine of each member. Its host was asked, under the name that the cluster has for it. */
-function locateMembers(members, { nodes }) {
-    const machines = new Map(nodes.map(({ url, machine }) => [url.hostname, machine]));
-    return members.map((member) => ({ ...member, machine: machines.get(member.host) ?? member.host }));
-}
-/** Finds the Raft id of a node: that of the only member at its host. */
-function findRaftId({ url }, members) {
-    const ids = members.filter(({ host }) => host === url.hostname).map(({ id }) => id);
-    const [id, ...others] = new Set(ids);
-    return others.length === 0 ? id : undefined;
-}
-/** Describes members, for example as `n1 at 10.0.0.1, n2 at 10.0.0.2`. */
-const describeMembers = (members) => [...new Set(members.map(({ id, host }) => `${id} at ${host}`))].join(', ');
-
-
-/***/ }),
-
-/***/ 539:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   G: () => (/* binding */ saysNo),
-/* harmony export */   U: () => (/* binding */ findRelevantNodes)
-/* harmony export */ });
-/* harmony import */ var _asking_cluster_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(933);
-
-/** Finds the nodes that have to be ready: those of the list, and usually the members that it lacks. */
-function findRelevantNodes(nodes, members, mode) {
-    const machines = new Set(members.map(({ machine }) => machine));
-    const listed = nodes.filter(({ isListed }) => isListed);
-    const unlisted = nodes.filter(({ isListed }) => !isListed);
-    // In containers, the cluster may have names for its members that all lead nowhere from here.
-    const namesLeadSomewhere = listed.some(({ machine }) => machines.has(machine)) || unlisted.some(runsElastickv);
-    const ignoresUnlisted = members.length === 0 || !(mode === 'require' || namesLeadSomewhere);
-    return { relevant: ignoresUnlisted ? listed : addMissing(listed, unlisted), ignoresUnlisted };
-}
-/** Whether elastickv says that it is not ready. Any other trouble may be that of the way to it. */
-const saysNo = ({ health }) => health.status === 'missing-capability' ||
-    health.status === 'legacy' ||
-    health.status === 'unhealthy';
-const runsElastickv = (node) => (0,_asking_cluster_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) || saysNo(node) || node.membership.members.length > 0;
-/**
- * Adds the members that are not listed. If there is already a node on the same machine, the member is probably
- * that node, by another address. Then it is added only if it says no, and the other one does not.
- */
-function addMissing(listed, unlisted) {
-    const nodes = [...listed];
-    for (const node of unlisted) {
-        const neighbors = nodes.filter(({ machine }) => machine === node.machine);
-        const isOnlyNo = saysNo(node) && !neighbors.some(saysNo);
-        if (neighbors.length === 0 || isOnlyNo)
-            nodes.push(node);
-    }
-    return nodes;
-}
-
-
-/***/ }),
-
-/***/ 3250:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  bK: () => (/* binding */ isClosedByOutage),
-  S4: () => (/* binding */ judge),
-  O9: () => (/* binding */ stepSucceeds)
-});
-
-// EXTERNAL MODULE: ./src/asking/cluster.ts + 6 modules
-var cluster = __nccwpck_require__(933);
-// EXTERNAL MODULE: ./src/troubles/words.ts
-var words = __nccwpck_require__(8037);
-// EXTERNAL MODULE: external "node:net"
-var external_node_net_ = __nccwpck_require__(7030);
-// EXTERNAL MODULE: ./src/inputs/nodes.ts + 1 modules
-var inputs_nodes = __nccwpck_require__(7004);
-// EXTERNAL MODULE: ./src/judging/members.ts
-var judging_members = __nccwpck_require__(983);
-;// CONCATENATED MODULE: ./src/judging/diagnosis.ts
-
-
-
-
-/** Finds out more about the trouble of a node from the other nodes, and from the members of the cluster. */
-function refineTrouble(trouble, node, nodes, members) {
-    const { cause } = trouble;
-    const isOnlyNode = nodes.length === 1 && members.length < 2;
-    // A name such as `kv03=127.0.0.1:9003` stands for a node that runs elsewhere, behind an SSH tunnel.
-    const isTunnel = node.name !== '' && (0,cluster/* isOnRunner */.qf)(node);
-    // A node that is alone on this runner was probably started only to test its image.
-    if (cause === 'old' && isOnlyNode && (0,cluster/* isOnRunner */.qf)(node))
-        return { ...trouble, cause: 'old-image' };
-    if (cause === 'unknown-name' && !node.isListed)
-        return { ...trouble, cause: 'unknown-member' };
-    if (cause === 'hung-up' && isTunnel)
-        return { ...trouble, cause: 'tunnel-hung-up' };
-    if (cause === 'refused') {
-        if (node.membership.members.length > 0)
-            return { ...trouble, cause: 'no-sqs' };
-        if (isTunnel)
-            return { ...trouble, cause: 'tunnel-refused' };
-    }
-    if (isSilent(node) && isUnknownToCluster(node, nodes, members))
-        return { cause: 'not-a-member', evidence: (0,judging_members/* describeMembers */.lb)(members), reason: trouble };
-    const haveAllRefused = nodes.every(({ health }) => health.trouble?.cause === 'refused');
-    if (haveAllRefused && nodes.length > 1)
-        return { ...trouble, cause: 'all-refused' };
-    return trouble;
-}
-/** Whether nothing answered at the address of a node, neither elastickv nor any other program. */
-const isSilent = ({ health: { trouble } }) => trouble !== undefined &&
-    ['refused', 'hung-up', 'no-answer', 'not-reached'].includes(trouble.cause);
-/** Whether the cluster names other nodes of the list as its members, but not this one. */
-function isUnknownToCluster(node, nodes, members) {
-    const machines = new Set(members.map(({ machine }) => machine));
-    // The name of a front, or one that could not be looked up, may still stand for a member.
-    if (machines.has(node.machine) || (0,inputs_nodes/* hasFront */.cM)(node) || !(0,external_node_net_.isIP)(node.machine))
-        return false;
-    return nodes.some(({ isListed, machine }) => isListed && machines.has(machine));
-}
-
-// EXTERNAL MODULE: ./src/judging/doubt.ts
-var judging_doubt = __nccwpck_require__(3366);
-;// CONCATENATED MODULE: ./src/judging/membership.ts
-
-/**
- * Checks what a ready node says of its cluster. If `raft-port` is set, it has to name all members. Otherwise,
- * this only finds a node that was rebuilt as a cluster of its own, while others still call it a member.
- */
-function checkMembership(node, answers, mode) {
-    const { members: named, trouble } = node.membership;
-    if (named.length === 0)
-        return mode === 'require' ? trouble : undefined;
-    const ids = new Set(named.map(({ id }) => id));
-    const isComplete = mode === 'require'
-        ? answers.members.every(({ id }) => ids.has(id))
-        : !isRebuiltAlone(node, answers);
-    return isComplete ? undefined : { cause: 'other-members', evidence: (0,judging_members/* describeMembers */.lb)(named) };
-}
-/**
- * Whether a node was rebuilt as a cluster of its own: it names only itself, but another member names both.
- * Machines are compared, because two clusters in one list may have the same Raft ids.
- */
-function isRebuiltAlone(node, answers) {
-    const machinesNamedBy = ({ membership }) => new Set((0,judging_members/* locateMembers */.Ic)(membership.members, answers).map(({ machine }) => machine));
-    const named = machinesNamedBy(node);
-    if (named.size !== 1 || !named.has(node.machine))
-        return false;
-    return answers.nodes.some((other) => {
-        const machines = machinesNamedBy(other);
-        // A node that was removed from the cluster may still run. It names the members, but not itself.
-        return (other.machine !== node.machine && machines.has(node.machine) && machines.has(other.machine));
-    });
-}
-
-// EXTERNAL MODULE: ./src/judging/relevant.ts
-var judging_relevant = __nccwpck_require__(539);
-;// CONCATENATED MODULE: ./src/judging/verdict.ts
-
-
-
-
-
-
-
-/**
- * Opens the gate only if every relevant node is ready, and if nothing says that the cluster has others.
- *
- * | Which nodes are relevant? (`findRelevantNodes`) | |
- * | --- | --- |
- * | the nodes in `peers` | yes |
- * | a member of the cluster that is not in `peers` | yes |
- * | such a member on a machine in `peers`, by another port or behind a reverse proxy | only if it says that it is not ready |
- * | members whose names all lead nowhere from here, as in containers | only if `raft-port` is set |
- *
- * | Is each of them ready? (`readHealth`) | |
- * | --- | --- |
- * | its health report has the capability | yes |
- * | anything else | no |
- *
- * | Does each belong to the same cluster? (`checkMembership`) | |
- * | --- | --- |
- * | a member names only itself, because it was rebuilt alone | no |
- * | `raft-port` is set, and a node does not name all members there | no |
- * | anything else | yes |
- *
- * | Was that the whole cluster? (`findDoubt`) | |
- * | --- | --- |
- * | a machine has more members than were asked there | no |
- * | the cluster's names lead nowhere from here, and `peers` is shorter than the cluster | no |
- * | nobody names the members, and `peers` has a single node, which is not on this runner | no |
- * | anything else | yes |
- */
-function judge(answers, mode) {
-    const members = (0,judging_members/* locateMembers */.Ic)(answers.members, answers);
-    const { relevant, ignoresUnlisted } = (0,judging_relevant/* findRelevantNodes */.U)(answers.nodes, members, mode);
-    const nodes = relevant.map((node) => {
-        const { trouble } = node.health;
-        return {
-            ...node,
-            raftId: (0,judging_members/* findRaftId */.Q$)(node, members),
-            trouble: trouble
-                ? refineTrouble(trouble, node, relevant, members)
-                : checkMembership(node, answers, mode),
-        };
-    });
-    // Whether there are other nodes matters only once these are ready, or may be down.
-    const isWell = relevant.some(cluster/* isReady */.i_) && nodes.every((node) => (0,cluster/* isReady */.i_)(node) || mayBeDown(node));
-    const doubt = isWell ? (0,judging_doubt/* findDoubt */._)(relevant, members, ignoresUnlisted, mode) : undefined;
-    const isOpen = nodes.length > 0 && nodes.every(({ trouble }) => !trouble) && !(0,judging_doubt/* closesGate */.H)(doubt);
-    return { isOpen, nodes, ignoresUnlisted, doubt };
-}
-function mayBeDown({ trouble }) {
-    const entry = trouble && words/* TROUBLES */.X[trouble.cause];
-    return entry?.isOutage === true;
-}
-/** Whether nodes that may be down are all that closes the gate. */
-const isClosedByOutage = ({ isOpen, nodes, doubt }) => !isOpen && !(0,judging_doubt/* closesGate */.H)(doubt) && nodes.every((node) => !node.trouble || mayBeDown(node));
-/** Whether the step succeeds: the gate is open, or the release creates no queue, because all of them exist. */
-const stepSucceeds = ({ isOpen, queues }) => isOpen || queues?.every(({ state }) => state === 'partitioned') === true;
-
-
-/***/ }),
-
-/***/ 8938:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  C: () => (/* binding */ pollCluster)
-});
-
-// EXTERNAL MODULE: external "node:timers/promises"
-var promises_ = __nccwpck_require__(8500);
-// EXTERNAL MODULE: ./src/asking/cluster.ts + 6 modules
-var cluster = __nccwpck_require__(933);
-// EXTERNAL MODULE: ./src/asking/lookup.ts + 1 modules
-var lookup = __nccwpck_require__(5487);
-// EXTERNAL MODULE: ./src/asking/time.ts
-var time = __nccwpck_require__(8890);
-;// CONCATENATED MODULE: ./src/asking/queues.ts
-
-/**
- * If the nodes give several answers, the first one here counts. That is a clear no, because nodes of one cluster
- * agree, but the list may mix two.
- */
-const QUEUE_STATES = [
-    'missing',
-    'not partitioned',
-    'partitioned',
-    'forbidden',
-    'unknown',
-];
-/** Asks nodes whether their cluster has these partitioned queues. */
-function askForQueues(names, nodes, send, timeoutMs) {
-    const limit = (0,time/* startLimit */.iP)(timeoutMs);
-    return Promise.all(names.map(async (name) => {
-        // Perhaps only the leader of the cluster can answer, so all nodes are asked.
-        const states = await Promise.all(nodes.map((node) => askForQueue(name, node, send, limit)));
-        return { name, state: QUEUE_STATES.find((state) => states.includes(state)) ?? 'unknown' };
-    }));
-}
-async function askForQueue(name, node, send, limit) {
-    const headers = {
-        'content-type': 'application/x-amz-json-1.0',
-        'user-agent': 'htfifo-gate',
-        'x-amz-target': 'AmazonSQS.GetQueueAttributes',
-    };
-    const body = JSON.stringify({
-        QueueUrl: new URL(name, node.url),
-        AttributeNames: ['PartitionCount'],
-    });
-    try {
-        return readQueueState(await send(node, { path: '', headers, body }, limit));
-    }
-    catch {
-        return 'unknown'; // There was no answer, or none in JSON.
-    }
-}
-/** Finds out what a response says of a queue. */
-function readQueueState({ statusCode, body }) {
-    const { Attributes, message } = JSON.parse(`${body}`);
-    if (statusCode === 200)
-        return Attributes?.PartitionCount > 1 ? 'partitioned' : 'not partitioned';
-    if (statusCode === 403)
-        return 'forbidden';
-    return message === 'queue does not exist' ? 'missing' : 'unknown';
-}
-
-// EXTERNAL MODULE: ./src/judging/relevant.ts
-var relevant = __nccwpck_require__(539);
-// EXTERNAL MODULE: ./src/judging/verdict.ts + 2 modules
-var judging_verdict = __nccwpck_require__(3250);
-// EXTERNAL MODULE: ./src/reporting/report.ts + 1 modules
-var report = __nccwpck_require__(4276);
-;// CONCATENATED MODULE: ./src/poll.ts
-
-
-
-
-
-
-
-/** Asks the cluster, and again until the step may pass or the wait is over. */
-async function pollCluster(inputs, send) {
-    const { peers, queues, raft, timeoutMs, waitMs } = inputs;
-    (0,lookup/* prepareLookups */.NZ)(peers.length, timeoutMs);
-    const endsAt = performance.now() + waitMs;
-    let members = [];
-    let hasHeardNo = false;
-    let nextLogAt = 0;
-    for (;;) {
-        const answers = await (0,cluster/* askCluster */.K8)(inputs, members, send);
-        members = answers.members; // They still count if nobody names them in the next round.
-        const verdict = (0,judging_verdict/* judge */.S4)(answers, raft.mode);
-        // If the cluster already has all queues, the release creates none, and a node that is down does no harm. But if
-        // one was too old in an earlier round, it may just be restarting.
-        hasHeardNo ||= verdict.nodes.some(relevant/* saysNo */.G);
-        if (queues.length > 0 && !hasHeardNo && (0,judging_verdict/* isClosedByOutage */.bK)(verdict)) {
-            const ready = verdict.nodes.filter(cluster/* isReady */.i_);
-            verdict.queues = await askForQueues(queues, ready, send, timeoutMs);
-        }
-        const now = performance.now();
-        if ((0,judging_verdict/* stepSucceeds */.O9)(verdict) || now >= endsAt)
-            return verdict;
-        // Some CI systems end a step that says nothing for ten minutes.
-        if (now >= nextLogAt) {
-            (0,report/* reportProgress */.wX)(verdict, inputs, endsAt - now, nextLogAt === 0);
-            nextLogAt = now + 60_000;
-        }
-        await (0,promises_.setTimeout)(1_000);
-    }
-}
-
-
-/***/ }),
-
-/***/ 7493:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   _k: () => (/* binding */ explainTroubles),
-/* harmony export */   cG: () => (/* binding */ explainDoubt),
+/* harmony export */   K9: () => (/* binding */ findWarning),
+/* harmony export */   Qb: () => (/* binding */ explainWarning),
+/* harmony export */   vS: () => (/* binding */ explainFailures),
 /* harmony export */   wn: () => (/* binding */ groupByCause)
 /* harmony export */ });
-/* unused harmony exports describeTrouble, describeDoubt */
-/* harmony import */ var _asking_time_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8890);
-/* harmony import */ var _troubles_words_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8037);
-/* harmony import */ var _fill_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9185);
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2110);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(1903);
+/* unused harmony exports describeFailure, describeWarning */
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(182);
+/* harmony import */ var _policy_failures_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1723);
+/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5446);
+/* harmony import */ var _probe_deadline_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4304);
+/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2011);
+/* harmony import */ var _messages_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3020);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(2822);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(5655);
 
 
 
 
 
-/** Says what was seen of a trouble. Goes on after the address of a node, as in "refused the connection". */
-const describeTrouble = (trouble) => (0,_fill_js__WEBPACK_IMPORTED_MODULE_2__/* .fill */ .G)(_troubles_words_js__WEBPACK_IMPORTED_MODULE_1__/* .TROUBLES */ .X[trouble.cause].seen, collectEvidence(trouble));
+
+
+
+/** Picks the message about unverified membership, if one applies. */
+function findWarning({ nodes, discovery, clusterFailure, }) {
+    const raftFailure = nodes[0]?.membership.failure;
+    if (clusterFailure)
+        return { ...raftFailure, ...clusterFailure };
+    const isUp = nodes.some(_model_js__WEBPACK_IMPORTED_MODULE_3__/* .isReady */ .i) && nodes.every(({ failure }) => !failure || (0,_policy_failures_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'outage');
+    if (discovery !== 'unavailable' || !isUp)
+        return undefined;
+    return {
+        ...raftFailure,
+        code: new Set(nodes.map(_policy_identity_js__WEBPACK_IMPORTED_MODULE_4__/* .endpointOf */ .X5)).size > 1 ? 'only-list' : 'only-runner',
+    };
+}
+/** Says what was seen of a failure. Goes on after the address of a node, as in "refused the connection". */
+const describeFailure = (failure) => (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MESSAGES */ .n[failure.code].seen, collectEvidence(failure));
 /** Says in a sentence what is not certain about the cluster. */
-const describeDoubt = (doubt) => (0,_fill_js__WEBPACK_IMPORTED_MODULE_2__/* .fill */ .G)(_troubles_words_js__WEBPACK_IMPORTED_MODULE_1__/* .DOUBTS */ .g[doubt.cause].seen, collectEvidence(doubt));
-const collectEvidence = ({ evidence, reason }) => ({
-    evidence: (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(shorten(evidence)),
-    reason: reason ? describeTrouble(reason) : '',
+const describeWarning = (warning) => (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBERSHIP_MESSAGES */ .u[warning.code].seen, collectEvidence(warning));
+const collectEvidence = ({ evidence = '', members, cause }) => ({
+    evidence: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(shorten(members?.map(({ id, host }) => `${id} at ${host}`).join(', ') ?? evidence)),
+    cause: cause ? describeFailure(cause) : '',
 });
 /** Says what is not certain about the cluster, and what to do first. */
-const explainDoubt = (doubt) => `${describeDoubt(doubt)} ${(0,_fill_js__WEBPACK_IMPORTED_MODULE_2__/* .fill */ .G)(_troubles_words_js__WEBPACK_IMPORTED_MODULE_1__/* .DOUBTS */ .g[doubt.cause].first, {})}`;
-/** Groups the nodes by the cause of their trouble, in the order in which people should act. */
+const explainWarning = (warning) => `${describeWarning(warning)} ${(0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBERSHIP_MESSAGES */ .u[warning.code].first, {})}`;
+/** Groups the nodes by the code of their failure, in the order in which people should act. */
 function groupByCause(nodes) {
-    const groups = Object.keys(_troubles_words_js__WEBPACK_IMPORTED_MODULE_1__/* .TROUBLES */ .X).map((cause) => [
-        cause,
-        nodes.filter(({ trouble }) => trouble?.cause === cause),
+    const groups = Object.keys(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MESSAGES */ .n).map((code) => [
+        code,
+        nodes.filter(({ failure }) => failure?.code === code),
     ]);
     return groups.filter(([, group]) => group.length > 0);
 }
-/** Explains each trouble: which nodes have it, what was seen, and the first step. */
-function explainTroubles(nodes, inputs) {
+/** Explains each failure: which nodes have it, what was seen, and the first step. */
+function explainFailures(nodes, inputs) {
     return groupByCause(nodes).map(([cause, group]) => {
         // What was seen may differ from node to node, for example by an HTTP status.
         const nodesBySeen = new Map();
         for (const node of group) {
-            const seen = node.trouble ? describeTrouble(node.trouble) : '';
+            const seen = node.failure ? describeFailure(node.failure) : '';
             nodesBySeen.set(seen, [...(nodesBySeen.get(seen) ?? []), node]);
         }
-        const sentences = [...nodesBySeen].map(([seen, nodes]) => `${(0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameEach */ .zu)(nodes)} ${seen}.`);
-        return [...sentences, (0,_fill_js__WEBPACK_IMPORTED_MODULE_2__/* .fill */ .G)(_troubles_words_js__WEBPACK_IMPORTED_MODULE_1__/* .TROUBLES */ .X[cause].first, collectFacts(group, inputs))].join(' ');
+        const sentences = [...nodesBySeen].map(([seen, nodes]) => `${(0,_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameEach */ .zu)(nodes)} ${seen}.`);
+        return [...sentences, (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MESSAGES */ .n[cause].first, collectFacts(group, inputs))].join(' ');
     });
 }
 /** What the first step for a group of nodes may mention: names, and lines to paste. */
 function collectFacts(nodes, { timeoutMs }) {
     const hosts = nodes.map(({ url }) => url.hostname);
-    const addresses = nodes.map(({ url }) => (0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .addressWithPort */ .s$)(url));
+    const addresses = nodes.map(({ url }) => (0,_names_js__WEBPACK_IMPORTED_MODULE_7__/* .addressWithPort */ .s$)(url));
     // The line replaces the setting of the runner, so it has to contain that.
     const known = (process.env.no_proxy || process.env.NO_PROXY || '').split(',').filter(Boolean);
     return {
-        hosts: [...new Set(hosts)].map(_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD).join(', '),
-        httpAddresses: (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(addresses.map((address) => `http://${address}`).join(', ')),
-        httpsAddresses: (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(addresses.map((address) => `https://${address}`).join(', ')),
-        noProxy: (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(`no_proxy: ${[...known, ...hosts].join()}`),
+        hosts: [...new Set(hosts)].map(_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD).join(', '),
+        httpAddresses: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(addresses.map((address) => `http://${address}`).join(', ')),
+        httpsAddresses: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(addresses.map((address) => `https://${address}`).join(', ')),
+        noProxy: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(`no_proxy: ${[...known, ...hosts].join()}`),
         // If port 9324 was asked, and failed, nobody is told to try it.
         usualSqsPort: nodes.some(({ url }) => url.port === '9324') ? '' : ', which is usually 9324',
-        longerTimeout: (0,_fill_js__WEBPACK_IMPORTED_MODULE_2__/* .describeSetting */ .w)('timeout', (0,_asking_time_js__WEBPACK_IMPORTED_MODULE_0__/* .toDuration */ .Ah)(3 * timeoutMs)),
+        longerTimeout: (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .describeSetting */ .w)('timeout', (0,_probe_deadline_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(3 * timeoutMs)),
     };
 }
 /** Cuts what is longer than a line or two, such as the members of a large cluster. */
@@ -28832,15 +28838,15 @@ const shorten = (text) => (text.length > 200 ? `${text.slice(0, 199)}…` : text
 
 /***/ }),
 
-/***/ 9185:
+/***/ 2011:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   G: () => (/* binding */ fill),
 /* harmony export */   w: () => (/* binding */ describeSetting)
 /* harmony export */ });
-/* harmony import */ var _log_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(48);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1903);
+/* harmony import */ var _log_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6472);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
 
 
 /** Replaces each word in braces by the fact of that name, and {raft-port: none} by how people write that setting here. */
@@ -28868,24 +28874,24 @@ function findRunbook() {
 
 /***/ }),
 
-/***/ 8440:
+/***/ 4512:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   B: () => (/* binding */ findState),
 /* harmony export */   m: () => (/* binding */ writeHeadline)
 /* harmony export */ });
-/* harmony import */ var _asking_cluster_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(933);
-/* harmony import */ var _troubles_words_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8037);
-/* harmony import */ var _explain_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7493);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(182);
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2296);
+/* harmony import */ var _messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3020);
 
 
 
 /** Says in a line how the nodes are, such as "1 of 3 nodes ready for partitioned FIFO queues, 1 too old, 1 down". */
 function writeHeadline(verdict, capability) {
-    const { nodes, ignoresUnlisted, doubt } = verdict;
-    const readyCount = nodes.filter(_asking_cluster_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
-    const total = `${nodes.length} ${ignoresUnlisted ? 'listed node' : 'node'}${nodes.length === 1 ? '' : 's'}`;
+    const { nodes, discovery, clusterFailure } = verdict;
+    const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isReady */ .i).length;
+    const total = `${nodes.length} ${discovery !== 'members' ? 'listed node' : 'node'}${nodes.length === 1 ? '' : 's'}`;
     // Nodes that could not be asked may well be ready, so this does not say that none is.
     if (readyCount === 0)
         return `Of ${total}: ${countStates(nodes)}`;
@@ -28894,16 +28900,16 @@ function writeHeadline(verdict, capability) {
     if (readyCount < nodes.length)
         return `${summary}, ${countStates(nodes)}`;
     // All nodes are ready, but one may be in a separate cluster, or the cluster may have more.
-    const [cause] = (0,_explain_js__WEBPACK_IMPORTED_MODULE_2__/* .groupByCause */ .wn)(nodes)[0] ?? [];
-    const { but } = (cause && _troubles_words_js__WEBPACK_IMPORTED_MODULE_1__/* .TROUBLES */ .X[cause]) ?? (doubt && _troubles_words_js__WEBPACK_IMPORTED_MODULE_1__/* .DOUBTS */ .g[doubt.cause]) ?? {};
+    const [code] = (0,_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .groupByCause */ .wn)(nodes)[0] ?? [];
+    const { but } = (code && _messages_js__WEBPACK_IMPORTED_MODULE_1__/* .MESSAGES */ .n[code]) ?? (clusterFailure && _messages_js__WEBPACK_IMPORTED_MODULE_1__/* .MEMBERSHIP_MESSAGES */ .u[clusterFailure.code]) ?? {};
     return but ? `${summary}, but ${but}` : summary;
 }
 /** The state of a node in a few words. */
-const findState = ({ trouble }) => trouble ? _troubles_words_js__WEBPACK_IMPORTED_MODULE_1__/* .TROUBLES */ .X[trouble.cause].state : 'ready';
+const findState = ({ failure }) => failure ? _messages_js__WEBPACK_IMPORTED_MODULE_1__/* .MESSAGES */ .n[failure.code].state : 'ready';
 /** Counts the nodes in each state, but not those that are ready. */
 function countStates(nodes) {
-    const others = nodes.filter((node) => !(0,_asking_cluster_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node));
-    const states = new Set((0,_explain_js__WEBPACK_IMPORTED_MODULE_2__/* .groupByCause */ .wn)(others).map(([cause]) => _troubles_words_js__WEBPACK_IMPORTED_MODULE_1__/* .TROUBLES */ .X[cause].state));
+    const others = nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isReady */ .i)(node));
+    const states = new Set((0,_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .groupByCause */ .wn)(others).map(([code]) => _messages_js__WEBPACK_IMPORTED_MODULE_1__/* .MESSAGES */ .n[code].state));
     return [...states]
         .map((state) => `${others.filter((node) => findState(node) === state).length} ${state}`)
         .join(', ');
@@ -28912,7 +28918,7 @@ function countStates(nodes) {
 
 /***/ }),
 
-/***/ 48:
+/***/ 6472:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -28921,7 +28927,7 @@ function countStates(nodes) {
 /* harmony export */   uH: () => (/* binding */ setOutput)
 /* harmony export */ });
 /* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1210);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1903);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5655);
 
 
 /** Only GitHub's runner reads outputs and annotations. Anywhere else, the log is plain text. */
@@ -28940,7 +28946,201 @@ function setOutput(name, value) {
 
 /***/ }),
 
-/***/ 2110:
+/***/ 3020:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   n: () => (/* binding */ MESSAGES),
+/* harmony export */   u: () => (/* binding */ MEMBERSHIP_MESSAGES)
+/* harmony export */ });
+const RUNS_OLD_VERSION = 'runs an elastickv from before 5 May 2026, which loses the messages of partitioned queues';
+const READ_LOG = 'On {hosts}, check whether elastickv is running, and read its log. What to do next: {runbook}#a-node-is-down';
+// Without the brackets in [-], grep would also find itself.
+const SHOW_ADDRESS = `this prints where elastickv listens: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
+   - If it is another port, write that into \`peers\`, as in \`kv01:9400\`.
+   - If it is the address that was asked, elastickv is probably still loading its data: wait a few minutes.
+   - If it is \`localhost\` or \`127.0.0.1\`, only the machine itself can ask elastickv there, and that flag has to change: {runbook}#a-node-is-down`;
+/**
+ * All causes of failure, in the order in which people should act: first what may lose messages, then what is
+ * down, because no other node may be restarted before that, then what is too old, then what could not be
+ * asked, and last what may only be a wrong input.
+ *
+ * Words in braces are replaced. In `seen`, that is {evidence} and {cause}. In `first`, it is {runbook}, the facts
+ * that `collectFacts` returns, and settings such as {raft-port: none}.
+ */
+const MESSAGES = {
+    'membership-mismatch': {
+        state: 'ready, but in a separate cluster',
+        but: 'they do not form one cluster',
+        seen: 'is in a cluster that consists only of {evidence}',
+        first: 'Do not restart or replace any node yet: each part may have messages that the other lacks. If `peers` mixes two clusters, such as staging and production, give each of them a step of its own. Otherwise, read {runbook}#a-node-is-not-in-the-cluster',
+    },
+    unhealthy: {
+        state: 'unhealthy',
+        seen: 'says that its status is {evidence}',
+        first: 'Read the log of elastickv on {hosts}. What to do next: {runbook}#a-node-is-down',
+    },
+    'not-a-member': {
+        state: 'down or removed',
+        seen: '{cause}. It is not among the members of the cluster, which are {evidence}',
+        first: 'If somebody has removed it from the cluster on purpose, take it out of `peers`. If you are not sure, leave it there, and read {runbook}#a-node-is-not-in-the-cluster',
+    },
+    refused: {
+        state: 'down',
+        seen: 'refused the connection: nothing is listening on that port',
+        first: READ_LOG,
+    },
+    'all-refused': {
+        state: 'not answering',
+        seen: 'refused the connection: nothing is listening on that port',
+        first: `Probably, elastickv listens on another port. On one of these machines, ${SHOW_ADDRESS}
+   - If there is nothing, elastickv is down: {runbook}#a-node-is-down`,
+    },
+    'sqs-port-closed': {
+        state: 'not serving SQS',
+        seen: 'refused the connection. elastickv is running on that machine, but does not listen on that port',
+        first: `On {hosts}, ${SHOW_ADDRESS}
+   - If there is nothing, it was started without that flag: {runbook}#a-node-is-down`,
+    },
+    'tunnel-refused': {
+        state: 'down',
+        seen: 'refused the connection: nothing is listening on that port of this runner',
+        first: 'Check the step before this one, which should open the SSH tunnel to the node, or start the node itself. If it has started a node, read the log of that.',
+    },
+    reset: {
+        state: 'not answering',
+        seen: 'closed the connection without an answer',
+        first: READ_LOG,
+    },
+    'tunnel-reset': {
+        state: 'not answering',
+        seen: 'closed the connection without an answer',
+        first: 'Probably, this is an SSH tunnel, and nothing is listening at its other end. In the step that opens it, compare host and port with the `--sqsAddress` flag of elastickv on that node. If they are right, the node is down: {runbook}#a-node-is-down',
+    },
+    'response-timeout': {
+        state: 'not answering',
+        seen: 'accepted the connection, but gave no answer within {evidence}',
+        first: 'Read the log of elastickv on {hosts}. If the node is well, but far away, give it more time: {longerTimeout}. What to do next: {runbook}#a-node-is-down',
+    },
+    'connect-failed': {
+        state: 'not reached',
+        seen: 'could not be reached: {evidence}',
+        first: 'Check whether {hosts} is up. If it is, look for a firewall between that machine and this runner. What to do next: {runbook}#a-node-is-down',
+    },
+    'server-error': {
+        state: 'probably down',
+        seen: 'answered {evidence}, which does not come from elastickv',
+        first: 'Probably, a load balancer or a reverse proxy answered, because the node behind it is down. Find out which machine that is, check there whether elastickv is running, and read its log. What to do next: {runbook}#a-node-is-down',
+    },
+    'too-old': {
+        state: 'too old',
+        seen: RUNS_OLD_VERSION,
+        first: 'If the cluster has no queue with a `PartitionCount` yet, upgrade elastickv on {hosts}: one node at a time, and only while all other nodes are up. If it has one, or if you are not sure, first read {runbook}#a-node-is-too-old',
+    },
+    'too-old-image': {
+        state: 'too old',
+        seen: RUNS_OLD_VERSION,
+        first: 'If this is the test of an image, do not deploy that image. If it is a tunnel to a node in use, read {runbook}#a-node-is-too-old',
+    },
+    'multiple-addresses': {
+        state: 'not asked (several machines)',
+        seen: 'is the name of several machines: {evidence}',
+        first: 'In `peers`, list each node by itself, not a load balancer or a common name.',
+    },
+    'dns-error': {
+        state: 'not asked (unknown name)',
+        seen: 'could not be looked up: this runner does not know the name',
+        first: 'Check how the name is spelled in `peers`. If it is right, connect this runner to the network that knows the name, for example by a VPN, or write the IP address.',
+    },
+    'member-dns-error': {
+        state: 'not asked (unknown name)',
+        seen: 'could not be looked up: only the cluster knows the name',
+        first: 'Add this node to `peers`, by a name or an IP address that this runner knows.',
+    },
+    'expects-http': {
+        state: 'not asked (http, not https)',
+        seen: 'speaks http, not https',
+        first: 'In `peers`, write {httpAddresses}.',
+    },
+    'expects-https': {
+        state: 'not asked (https, not http)',
+        seen: 'speaks https, not http',
+        first: 'In `peers`, write {httpsAddresses}.',
+    },
+    'https-redirect': {
+        state: 'not asked (https, not http)',
+        seen: 'redirects to https: {evidence}',
+        first: 'In `peers`, write that `https` address.',
+    },
+    'not-http': {
+        state: 'not asked (wrong port)',
+        seen: 'speaks another protocol than http on that port, probably that of Raft',
+        first: 'In `peers`, write the port from the `--sqsAddress` flag of elastickv{usualSqsPort}.',
+    },
+    'bad-certificate': {
+        state: 'not asked (certificate)',
+        seen: 'has a certificate that this runner does not accept: {evidence}',
+        first: 'If your own certificate authority has signed it, store the certificate of that authority on the runner, and set `NODE_EXTRA_CA_CERTS: /path/to/that/file.pem` in the `env` of this step. Otherwise, check whether the certificate is still valid, and whether it is for the name in `peers`.',
+    },
+    'proxy-error': {
+        state: 'not asked (proxy)',
+        seen: 'could not be asked through the proxy of this runner: {evidence}',
+        first: 'To ask without the proxy, set {noProxy} in the `env` of this step. If the runner has no other way to the nodes, it needs an http proxy that lets this request through.',
+    },
+    'login-required': {
+        state: 'not asked (login)',
+        seen: 'answered {evidence}. That does not come from elastickv, but from a proxy in front of it, which probably wants a login',
+        first: 'Let the path `/sqs_health` through that proxy without a login. If another address leads past the proxy to the node, list that instead.',
+    },
+    'invalid-response': {
+        state: 'not asked (wrong address)',
+        seen: 'answered {evidence}, which is not the health report of elastickv',
+        first: 'Probably, another program uses that port. In `peers`, write the host and the port from the `--sqsAddress` flag of elastickv{usualSqsPort}.',
+    },
+    'request-failed': {
+        state: 'not asked',
+        seen: 'could not be asked: {evidence}',
+        first: 'Check the address in `peers`, and read the log of elastickv on {hosts}. What to do next: {runbook}#a-node-is-down',
+    },
+    'missing-capability': {
+        state: 'without that capability',
+        seen: 'does not advertise {evidence}',
+        first: 'Check how the `capability` input is spelled. If it is right, the node needs a newer elastickv: {runbook}#restart-or-upgrade-nodes',
+    },
+    'raft-unavailable': {
+        state: 'ready, but silent at the Raft port',
+        but: 'a Raft port does not answer',
+        seen: 'did not name the members of its cluster, because port {evidence} {cause}',
+        first: "Compare the `raft-port` input with what this prints on {hosts}: `ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'`. If there is a `--raftGroups` flag, write all of its ports, as in {raft-port: 50051,50061}.",
+    },
+};
+const ONLY_LIST = 'Only the nodes in `peers` were asked. This check cannot see whether the cluster has others, because port {evidence} {cause}.';
+/** All doubts about a cluster. Words in braces are replaced as above. */
+const MEMBERSHIP_MESSAGES = {
+    'unprobed-members': {
+        but: 'the cluster has more',
+        seen: 'The cluster has more members than were asked: {evidence}.',
+        first: 'In `peers`, list each of them. If a machine runs several nodes, write each with its port, as in `kv01:9324, kv01:9325`.',
+    },
+    'single-node': {
+        but: 'the cluster may have more',
+        seen: 'There is only one node in `peers`, and this check cannot see whether its cluster has others, because port {evidence} {cause}.',
+        first: 'In `peers`, list all nodes of the cluster. If this address is an SSH tunnel, open one to each node. If there is only this node, set {raft-port: none}.',
+    },
+    'only-list': {
+        seen: ONLY_LIST,
+        first: 'That is usual. Make sure that `peers` has all nodes.',
+    },
+    'only-runner': {
+        seen: ONLY_LIST,
+        first: 'If this address is an SSH tunnel, open one to each node, and list all of them.',
+    },
+};
+
+
+/***/ }),
+
+/***/ 2822:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -28948,7 +29148,7 @@ function setOutput(name, value) {
 /* harmony export */   s$: () => (/* binding */ addressWithPort),
 /* harmony export */   zu: () => (/* binding */ nameEach)
 /* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1903);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
 
 /** Names a node by the address that was asked, and by the name that the user gave it. */
 function nameNode({ name, url, isListed }) {
@@ -28971,7 +29171,7 @@ function addressWithPort({ protocol, hostname, port, pathname }) {
 
 /***/ }),
 
-/***/ 4276:
+/***/ 1407:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -28979,42 +29179,40 @@ function addressWithPort({ protocol, hostname, port, pathname }) {
 __nccwpck_require__.d(__webpack_exports__, {
   eV: () => (/* binding */ describeRetry),
   Tw: () => (/* binding */ reportProblems),
-  wX: () => (/* binding */ reportProgress),
-  Ki: () => (/* binding */ reportVerdict)
+  Ki: () => (/* binding */ reportVerdict),
+  ot: () => (/* binding */ startProgress)
 });
 
-// EXTERNAL MODULE: ./src/asking/cluster.ts + 6 modules
-var cluster = __nccwpck_require__(933);
+// UNUSED EXPORTS: reportProgress
+
 // EXTERNAL MODULE: ./src/inputs/reader.ts
 var reader = __nccwpck_require__(9066);
-// EXTERNAL MODULE: ./src/judging/doubt.ts
-var judging_doubt = __nccwpck_require__(3366);
-// EXTERNAL MODULE: ./src/judging/verdict.ts + 2 modules
-var judging_verdict = __nccwpck_require__(3250);
-// EXTERNAL MODULE: ./src/reporting/explain.ts
-var explain = __nccwpck_require__(7493);
-// EXTERNAL MODULE: ./src/reporting/headline.ts
-var reporting_headline = __nccwpck_require__(8440);
-// EXTERNAL MODULE: ./src/reporting/log.ts
-var log = __nccwpck_require__(48);
-// EXTERNAL MODULE: ./src/reporting/names.ts
-var names = __nccwpck_require__(2110);
-// EXTERNAL MODULE: ./src/reporting/fill.ts
-var fill = __nccwpck_require__(9185);
-// EXTERNAL MODULE: ./src/reporting/text.ts
-var reporting_text = __nccwpck_require__(1903);
-;// CONCATENATED MODULE: ./src/reporting/queues.ts
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/report/advice.ts
+var advice = __nccwpck_require__(2296);
+// EXTERNAL MODULE: ./src/report/headline.ts
+var report_headline = __nccwpck_require__(4512);
+// EXTERNAL MODULE: ./src/report/log.ts
+var log = __nccwpck_require__(6472);
+// EXTERNAL MODULE: ./src/report/names.ts
+var names = __nccwpck_require__(2822);
+// EXTERNAL MODULE: ./src/report/format.ts
+var format = __nccwpck_require__(2011);
+// EXTERNAL MODULE: ./src/report/text.ts
+var report_text = __nccwpck_require__(5655);
+;// CONCATENATED MODULE: ./src/report/queue-messages.ts
 
 
 /** Says why silent nodes do not fail the step, or why they still do although the input `queues` is set. */
 function explainQueues(queues) {
     const namesOf = (wanted) => queues
         .filter(({ state }) => state === wanted)
-        .map(({ name }) => (0,reporting_text/* quote */.hD)(name))
+        .map(({ name }) => (0,report_text/* quote */.hD)(name))
         .join(', ');
     const problems = Object.keys(PROBLEMS)
         .filter((state) => namesOf(state))
-        .map((state) => (0,fill/* fill */.G)(PROBLEMS[state], { queues: namesOf(state) }));
+        .map((state) => (0,format/* fill */.G)(PROBLEMS[state], { queues: namesOf(state) }));
     return problems.length > 0
         ? problems.join(' ')
         : `This step passes, because the cluster already has ${namesOf('partitioned')}. If the release creates any other partitioned queue, add it to \`queues\`: it must not be created before all nodes are ready.`;
@@ -29026,11 +29224,9 @@ const PROBLEMS = {
     unknown: 'A node that does not answer fails this step, because no node could say whether the cluster has {queues}. Perhaps they are just choosing a new leader.',
 };
 
-// EXTERNAL MODULE: ./src/reporting/summary.ts
-var summary = __nccwpck_require__(6994);
-;// CONCATENATED MODULE: ./src/reporting/report.ts
-
-
+// EXTERNAL MODULE: ./src/report/summary.ts
+var summary = __nccwpck_require__(7994);
+;// CONCATENATED MODULE: ./src/report/report.ts
 
 
 
@@ -29042,17 +29238,18 @@ var summary = __nccwpck_require__(6994);
 
 /** Shows people what the gate found. */
 function reportVerdict(verdict, inputs) {
-    const { isOpen, nodes, doubt } = verdict;
+    const { outcome, nodes } = verdict;
+    const warning = (0,advice/* findWarning */.K9)(verdict);
     const rows = nodes.map(describeState);
     for (const row of rows)
         (0,log/* log */.Rm)(row.join(': '));
-    const headline = (0,reporting_headline/* writeHeadline */.m)(verdict, inputs.capability);
-    const table = (0,reporting_text/* toTable */.MR)(['Node', 'State'], rows);
-    if (isOpen) {
-        const note = doubt ? (0,explain/* explainDoubt */.cG)(doubt) : '';
+    const headline = (0,report_headline/* writeHeadline */.m)(verdict, inputs.capability);
+    const table = (0,report_text/* toTable */.MR)(['Node', 'State'], rows);
+    if (outcome === 'passed') {
+        const note = warning ? (0,advice/* explainWarning */.Qb)(warning) : '';
         (0,summary/* showResult */.L)({ mark: '✅', headline, note, table });
     }
-    else if ((0,judging_verdict/* stepSucceeds */.O9)(verdict)) {
+    else if (verdict.outcome === 'passed-with-warning') {
         const passed = `${headline}. Passed, because the queues exist already`;
         (0,summary/* showResult */.L)({ mark: '⚠️', headline: passed, advice: advise(verdict, inputs), table });
     }
@@ -29061,28 +29258,39 @@ function reportVerdict(verdict, inputs) {
         (0,summary/* showResult */.L)({ mark: '❌', headline, advice, table });
     }
 }
+/** Logs progress once a minute, because some CI systems kill a silent step. */
+function startProgress(inputs) {
+    let nextLogAt = 0;
+    return (verdict, remainingMs) => {
+        if (performance.now() < nextLogAt)
+            return;
+        reportProgress(verdict, inputs, remainingMs, nextLogAt === 0);
+        nextLogAt = performance.now() + 60_000;
+    };
+}
 /** Tells people which nodes the gate still waits for and, the first time, what to do. */
 function reportProgress(verdict, inputs, leftMs, isFirst) {
     for (const node of verdict.nodes)
-        if (node.trouble)
+        if (node.failure)
             (0,log/* log */.Rm)(describeState(node).join(': '));
     if (isFirst)
         (0,log/* log */.Rm)(advise(verdict, inputs));
     const leftSeconds = Math.ceil(leftMs / 1_000);
-    (0,log/* log */.Rm)(`${(0,reporting_headline/* writeHeadline */.m)(verdict, inputs.capability)}. Trying again for ${leftSeconds} s.`);
+    (0,log/* log */.Rm)(`${(0,report_headline/* writeHeadline */.m)(verdict, inputs.capability)}. Trying again for ${leftSeconds} s.`);
 }
 /** Says what was seen, and what to do first. */
 function advise(verdict, inputs) {
-    const { nodes, doubt, queues } = verdict;
-    const items = (0,explain/* explainTroubles */._k)(nodes, inputs);
-    if (doubt && (0,judging_doubt/* closesGate */.H)(doubt))
-        items.push((0,explain/* explainDoubt */.cG)(doubt));
-    const text = (0,reporting_text/* toList */.st)(items);
-    if (!queues)
+    const { nodes, clusterFailure, queues } = verdict;
+    const warning = (0,advice/* findWarning */.K9)(verdict);
+    const items = (0,advice/* explainFailures */.vS)(nodes, inputs);
+    if (warning && clusterFailure)
+        items.push((0,advice/* explainWarning */.Qb)(warning));
+    const text = (0,report_text/* toList */.st)(items);
+    if (queues.length === 0)
         return text;
-    const reason = explainQueues(queues);
+    const cause = explainQueues(queues);
     // If the step passes, people first want to know why.
-    return (0,judging_verdict/* stepSucceeds */.O9)(verdict) ? `${reason}\n\n${text}` : `${text}\n\n${reason}`;
+    return verdict.outcome === 'passed-with-warning' ? `${cause}\n\n${text}` : `${text}\n\n${cause}`;
 }
 /** Says how to try again after the first steps. A rerun on GitHub uses the old workflow file. */
 const describeRetry = () => (0,log/* isOnGitHub */.ll)()
@@ -29097,19 +29305,19 @@ function reportProblems(error) {
     (0,summary/* showResult */.L)({
         mark: '❌',
         headline: isInput ? 'The nodes were not asked: wrong input' : 'The check failed',
-        advice: [...error.message.split('\n').map(reporting_text/* quote */.hD), next].join('\n\n'),
+        advice: [...error.message.split('\n').map(report_text/* quote */.hD), next].join('\n\n'),
     });
 }
 /** Names a node, and says in a few words how it is. */
 function describeState(node) {
-    const mark = node.trouble ? ((0,cluster/* isReady */.i_)(node) ? '⚠️' : '❌') : '✅';
-    return [`${mark} ${(0,names/* nameNode */.et)(node)}`, (0,reporting_headline/* findState */.B)(node)];
+    const mark = node.failure ? ((0,model/* isReady */.i)(node) ? '⚠️' : '❌') : '✅';
+    return [`${mark} ${(0,names/* nameNode */.et)(node)}`, (0,report_headline/* findState */.B)(node)];
 }
 
 
 /***/ }),
 
-/***/ 6994:
+/***/ 7994:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -29118,8 +29326,8 @@ function describeState(node) {
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(3024);
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
 /* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1210);
-/* harmony import */ var _log_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(48);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(1903);
+/* harmony import */ var _log_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6472);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5655);
 
 
 
@@ -29151,7 +29359,7 @@ function showResult({ mark, headline, advice, note, table }) {
 
 /***/ }),
 
-/***/ 1903:
+/***/ 5655:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -29181,250 +29389,6 @@ function toTable(head, rows) {
 const toList = (paragraphs) => paragraphs.length > 1
     ? paragraphs.map((text, index) => `${index + 1}. ${text}`).join('\n')
     : paragraphs.join('');
-
-
-/***/ }),
-
-/***/ 8985:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   D: () => (/* binding */ recognizeError),
-/* harmony export */   W: () => (/* binding */ TroubleError)
-/* harmony export */ });
-/* harmony import */ var _words_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8037);
-
-/** An error whose cause is known where it happens. */
-class TroubleError extends Error {
-    trouble;
-    constructor(cause, evidence = '', reason) {
-        super(evidence);
-        this.trouble = { cause, evidence, reason };
-    }
-}
-/** Finds out why a request failed. */
-function recognizeError(error) {
-    if (error instanceof TroubleError)
-        return error.trouble;
-    const { errors, cause: wrapped, code, message } = error;
-    // Node.js tries each address of a name, and wraps errors in others that say less.
-    const inner = errors?.[0] ?? wrapped;
-    if (inner)
-        return recognizeError(inner);
-    const rows = Object.entries(_words_js__WEBPACK_IMPORTED_MODULE_0__/* .TROUBLES */ .X);
-    const [cause = 'other'] = rows.find(([, { sign }]) => sign?.test(`${code} ${message}`)) ?? [];
-    return { cause, evidence: message };
-}
-
-
-/***/ }),
-
-/***/ 8037:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   X: () => (/* binding */ TROUBLES),
-/* harmony export */   g: () => (/* binding */ DOUBTS)
-/* harmony export */ });
-const RUNS_OLD_VERSION = 'runs an elastickv from before 5 May 2026, which loses the messages of partitioned queues';
-const READ_LOG = 'On {hosts}, check whether elastickv is running, and read its log. What to do next: {runbook}#a-node-is-down';
-// Without the brackets in [-], grep would also find itself.
-const SHOW_ADDRESS = `this prints where elastickv listens: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
-   - If it is another port, write that into \`peers\`, as in \`kv01:9400\`.
-   - If it is the address that was asked, elastickv is probably still loading its data: wait a few minutes.
-   - If it is \`localhost\` or \`127.0.0.1\`, only the machine itself can ask elastickv there, and that flag has to change: {runbook}#a-node-is-down`;
-/**
- * All causes of trouble, in the order in which people should act: first what may lose messages, then what is
- * down, because no other node may be restarted before that, then what is too old, then what could not be
- * asked, and last what may only be a wrong input. If the signs of two causes fit an error, the first one counts.
- *
- * Words in braces are replaced. In `seen`, that is {evidence} and {reason}. In `first`, it is {runbook}, the facts
- * that `collectFacts` returns, and settings such as {raft-port: none}.
- */
-const TROUBLES = {
-    'other-members': {
-        state: 'ready, but in a separate cluster',
-        but: 'they do not form one cluster',
-        seen: 'is in a cluster that consists only of {evidence}',
-        first: 'Do not restart or replace any node yet: each part may have messages that the other lacks. If `peers` mixes two clusters, such as staging and production, give each of them a step of its own. Otherwise, read {runbook}#a-node-is-not-in-the-cluster',
-    },
-    unhealthy: {
-        state: 'unhealthy',
-        seen: 'says that its status is {evidence}',
-        first: 'Read the log of elastickv on {hosts}. What to do next: {runbook}#a-node-is-down',
-    },
-    'not-a-member': {
-        state: 'down or removed',
-        isOutage: true,
-        seen: '{reason}. It is not among the members of the cluster, which are {evidence}',
-        first: 'If somebody has removed it from the cluster on purpose, take it out of `peers`. If you are not sure, leave it there, and read {runbook}#a-node-is-not-in-the-cluster',
-    },
-    refused: {
-        sign: /ECONNREFUSED/,
-        state: 'down',
-        isOutage: true,
-        seen: 'refused the connection: nothing is listening on that port',
-        first: READ_LOG,
-    },
-    'all-refused': {
-        state: 'not answering',
-        isOutage: true,
-        seen: 'refused the connection: nothing is listening on that port',
-        first: `Probably, elastickv listens on another port. On one of these machines, ${SHOW_ADDRESS}
-   - If there is nothing, elastickv is down: {runbook}#a-node-is-down`,
-    },
-    'no-sqs': {
-        state: 'not serving SQS',
-        seen: 'refused the connection. elastickv is running on that machine, but does not listen on that port',
-        first: `On {hosts}, ${SHOW_ADDRESS}
-   - If there is nothing, it was started without that flag: {runbook}#a-node-is-down`,
-    },
-    'tunnel-refused': {
-        state: 'down',
-        isOutage: true,
-        seen: 'refused the connection: nothing is listening on that port of this runner',
-        first: 'Check the step before this one, which should open the SSH tunnel to the node, or start the node itself. If it has started a node, read the log of that.',
-    },
-    'hung-up': {
-        sign: /ECONNRESET|EPIPE/,
-        state: 'not answering',
-        isOutage: true,
-        seen: 'closed the connection without an answer',
-        first: READ_LOG,
-    },
-    'tunnel-hung-up': {
-        state: 'not answering',
-        isOutage: true,
-        seen: 'closed the connection without an answer',
-        first: 'Probably, this is an SSH tunnel, and nothing is listening at its other end. In the step that opens it, compare host and port with the `--sqsAddress` flag of elastickv on that node. If they are right, the node is down: {runbook}#a-node-is-down',
-    },
-    'no-answer': {
-        state: 'not answering',
-        isOutage: true,
-        seen: 'accepted the connection, but gave no answer within {evidence}',
-        first: 'Read the log of elastickv on {hosts}. If the node is well, but far away, give it more time: {longerTimeout}. What to do next: {runbook}#a-node-is-down',
-    },
-    'not-reached': {
-        sign: /EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/,
-        state: 'not reached',
-        isOutage: true,
-        seen: 'could not be reached: {evidence}',
-        first: 'Check whether {hosts} is up. If it is, look for a firewall between that machine and this runner. What to do next: {runbook}#a-node-is-down',
-    },
-    unavailable: {
-        state: 'probably down',
-        isOutage: true,
-        seen: 'answered {evidence}, which does not come from elastickv',
-        first: 'Probably, a load balancer or a reverse proxy answered, because the node behind it is down. Find out which machine that is, check there whether elastickv is running, and read its log. What to do next: {runbook}#a-node-is-down',
-    },
-    old: {
-        state: 'too old',
-        seen: RUNS_OLD_VERSION,
-        first: 'If the cluster has no queue with a `PartitionCount` yet, upgrade elastickv on {hosts}: one node at a time, and only while all other nodes are up. If it has one, or if you are not sure, first read {runbook}#a-node-is-too-old',
-    },
-    'old-image': {
-        state: 'too old',
-        seen: RUNS_OLD_VERSION,
-        first: 'If this is the test of an image, do not deploy that image. If it is a tunnel to a node in use, read {runbook}#a-node-is-too-old',
-    },
-    'several-machines': {
-        state: 'not asked (several machines)',
-        seen: 'is the name of several machines: {evidence}',
-        first: 'In `peers`, list each node by itself, not a load balancer or a common name.',
-    },
-    'unknown-name': {
-        sign: /ENOTFOUND|EAI_AGAIN/,
-        state: 'not asked (unknown name)',
-        seen: 'could not be looked up: this runner does not know the name',
-        first: 'Check how the name is spelled in `peers`. If it is right, connect this runner to the network that knows the name, for example by a VPN, or write the IP address.',
-    },
-    'unknown-member': {
-        state: 'not asked (unknown name)',
-        seen: 'could not be looked up: only the cluster knows the name',
-        first: 'Add this node to `peers`, by a name or an IP address that this runner knows.',
-    },
-    'speaks-http': {
-        sign: /wrong.version/i,
-        state: 'not asked (http, not https)',
-        seen: 'speaks http, not https',
-        first: 'In `peers`, write {httpAddresses}.',
-    },
-    'speaks-https': {
-        state: 'not asked (https, not http)',
-        seen: 'speaks https, not http',
-        first: 'In `peers`, write {httpsAddresses}.',
-    },
-    redirect: {
-        state: 'not asked (https, not http)',
-        seen: 'redirects to https: {evidence}',
-        first: 'In `peers`, write that `https` address.',
-    },
-    'speaks-no-http': {
-        sign: /HPE_/,
-        state: 'not asked (wrong port)',
-        seen: 'speaks another protocol than http on that port, probably that of Raft',
-        first: 'In `peers`, write the port from the `--sqsAddress` flag of elastickv{usualSqsPort}.',
-    },
-    certificate: {
-        sign: /CERT|UNABLE_TO/,
-        state: 'not asked (certificate)',
-        seen: 'has a certificate that this runner does not accept: {evidence}',
-        first: 'If your own certificate authority has signed it, store the certificate of that authority on the runner, and set `NODE_EXTRA_CA_CERTS: /path/to/that/file.pem` in the `env` of this step. Otherwise, check whether the certificate is still valid, and whether it is for the name in `peers`.',
-    },
-    proxy: {
-        state: 'not asked (proxy)',
-        seen: 'could not be asked through the proxy of this runner: {evidence}',
-        first: 'To ask without the proxy, set {noProxy} in the `env` of this step. If the runner has no other way to the nodes, it needs an http proxy that lets this request through.',
-    },
-    login: {
-        state: 'not asked (login)',
-        seen: 'answered {evidence}. That does not come from elastickv, but from a proxy in front of it, which probably wants a login',
-        first: 'Let the path `/sqs_health` through that proxy without a login. If another address leads past the proxy to the node, list that instead.',
-    },
-    'no-report': {
-        state: 'not asked (wrong address)',
-        seen: 'answered {evidence}, which is not the health report of elastickv',
-        first: 'Probably, another program uses that port. In `peers`, write the host and the port from the `--sqsAddress` flag of elastickv{usualSqsPort}.',
-    },
-    other: {
-        state: 'not asked',
-        seen: 'could not be asked: {evidence}',
-        first: 'Check the address in `peers`, and read the log of elastickv on {hosts}. What to do next: {runbook}#a-node-is-down',
-    },
-    'lacks-capability': {
-        state: 'without that capability',
-        seen: 'does not advertise {evidence}',
-        first: 'Check how the `capability` input is spelled. If it is right, the node needs a newer elastickv: {runbook}#restart-or-upgrade-nodes',
-    },
-    'no-members': {
-        state: 'ready, but silent at the Raft port',
-        but: 'a Raft port does not answer',
-        seen: 'did not name the members of its cluster, because port {evidence} {reason}',
-        first: "Compare the `raft-port` input with what this prints on {hosts}: `ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'`. If there is a `--raftGroups` flag, write all of its ports, as in {raft-port: 50051,50061}.",
-    },
-};
-const ONLY_LIST = 'Only the nodes in `peers` were asked. This check cannot see whether the cluster has others, because port {evidence} {reason}.';
-/** All doubts about a cluster. Words in braces are replaced as above. */
-const DOUBTS = {
-    'members-not-asked': {
-        but: 'the cluster has more',
-        seen: 'The cluster has more members than were asked: {evidence}.',
-        first: 'In `peers`, list each of them. If a machine runs several nodes, write each with its port, as in `kv01:9324, kv01:9325`.',
-    },
-    'single-node': {
-        but: 'the cluster may have more',
-        seen: 'There is only one node in `peers`, and this check cannot see whether its cluster has others, because port {evidence} {reason}.',
-        first: 'In `peers`, list all nodes of the cluster. If this address is an SSH tunnel, open one to each node. If there is only this node, set {raft-port: none}.',
-    },
-    'only-list': {
-        seen: ONLY_LIST,
-        first: 'That is usual. Make sure that `peers` has all nodes.',
-    },
-    'only-runner': {
-        seen: ONLY_LIST,
-        first: 'If this address is an SSH tunnel, open one to each node, and list all of them.',
-    },
-};
 
 
 /***/ }),
@@ -30229,6 +30193,6 @@ function getIDToken(aud) {
 /******/ // startup
 /******/ // Load entry module and return exports
 /******/ // This entry module used 'module' so it can't be inlined
-/******/ var __webpack_exports__ = __nccwpck_require__(2863);
+/******/ var __webpack_exports__ = __nccwpck_require__(707);
 /******/ __webpack_exports__ = await __webpack_exports__;
 /******/ 

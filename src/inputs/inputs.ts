@@ -1,34 +1,7 @@
+import type { Inputs } from '../model.ts'
 import { splitList } from './list.ts'
-import { type ClusterNode, parseNodes } from './nodes.ts'
+import { parsePeers } from './peers.ts'
 import { expectMatch, InputReader } from './reader.ts'
-
-/** What the gate is asked for. */
-export interface Inputs {
-  peers: ClusterNode[]
-  /** The partitioned queues that the release creates. */
-  queues: string[]
-  defaultPort: number
-  raft: RaftInput
-  /** What every node must advertise. */
-  capability: string
-  timeoutMs: number
-  waitMs: number
-}
-
-/** The input `raft-port`: where the nodes name the members of their cluster. */
-export interface RaftInput {
-  mode: RaftMode
-  /** A port for each Raft group. */
-  ports: number[]
-}
-
-export type RaftMode =
-  /** The nodes are asked for members, but need not answer. */
-  | 'try'
-  /** Every node has to name all members. */
-  | 'require'
-  /** Nobody is asked for members. */
-  | 'skip'
 
 /** Reads the inputs of the gate. Throws an InputError if one is wrong. */
 export function readInputs(reader = new InputReader()): Inputs {
@@ -44,7 +17,7 @@ export function readInputs(reader = new InputReader()): Inputs {
 export function readClusterInputs(reader: InputReader): Omit<Inputs, 'queues'> {
   const defaultPort = reader.readOptional('default-port', '9324', parsePort)
   return {
-    peers: reader.read('peers', (text) => parseNodes(text, defaultPort)) ?? [],
+    peers: reader.read('peers', (text) => parsePeers(text, defaultPort)) ?? [],
     defaultPort,
     raft: reader.readOptional('raft-port', '', parseRaftPort),
     capability: reader.readOptional('capability', 'htfifo', parseWord),
@@ -73,11 +46,11 @@ function parsePort(text: string, alternative = ''): number {
   throw new Error(`found "${text}", expected a port from 1 to 65535${alternative}`)
 }
 
-function parseRaftPort(text: string): RaftInput {
-  if (!text) return { mode: 'try', ports: [50_051] }
-  if (text === 'none') return { mode: 'skip', ports: [] }
+function parseRaftPort(text: string): Inputs['raft'] {
+  if (!text) return { mode: 'best-effort', ports: [50_051] }
+  if (text === 'none') return { mode: 'off', ports: [] }
   const ports = text.split(',').map((port) => parsePort(port, ', or none'))
-  return { mode: 'require', ports }
+  return { mode: 'strict', ports }
 }
 
 const TIME = 'a time such as 500ms, 3s or 10m'

@@ -1,0 +1,38 @@
+import type { Failure, ProbeResult, RaftMode } from '../model.ts'
+import { type Cluster, hostOf } from './identity.ts'
+
+/**
+ * Returns a check that a ready node belongs to the same cluster as the others. In strict mode, it
+ * must report every member. Otherwise, it only must not have been rebuilt as a single-node cluster.
+ */
+export function createAgreementCheck(
+  probed: ProbeResult[],
+  cluster: Cluster,
+  mode: RaftMode,
+): (node: ProbeResult) => Failure | undefined {
+  const claimedHosts = findHostsClaimedByOthers(probed, cluster)
+
+  return (node) => {
+    const { members, failure } = node.membership
+    if (members.length === 0) return mode === 'strict' ? failure : undefined
+
+    const host = hostOf(node)
+    const disagrees =
+      mode === 'strict'
+        ? new Set(members.map(({ id }) => id)).size < cluster.hostsById.size
+        : claimedHosts.has(host) && members.every((member) => cluster.resolve(member) === host)
+    return disagrees ? { code: 'membership-mismatch', members } : undefined
+  }
+}
+
+/** Compares hosts rather than Raft IDs, because two clusters in one list can share IDs. */
+function findHostsClaimedByOthers(probed: ProbeResult[], cluster: Cluster): Set<string> {
+  const claimed = new Set<string>()
+  for (const node of probed) {
+    const hosts = new Set(node.membership.members.map(cluster.resolve))
+    // A removed node that is still running reports the members without itself. Ignore its list.
+    const isMember = hosts.delete(hostOf(node))
+    if (isMember) for (const host of hosts) claimed.add(host)
+  }
+  return claimed
+}

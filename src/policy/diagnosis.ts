@@ -1,0 +1,39 @@
+import { type Failure, isBehindReverseProxy, type ProbeResult } from '../model.ts'
+import { type Cluster, hostOf, isLoopback } from './identity.ts'
+
+const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout'])
+
+/** Returns a function that makes a health failure more specific, given the rest of the cluster. */
+export function createDiagnosis(
+  required: ProbeResult[],
+  cluster: Cluster,
+): (node: ProbeResult, failure: Failure) => Failure {
+  const { members, hosts } = cluster
+  const isStandalone = required.length === 1 && members.length < 2
+  const haveAllRefused =
+    required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused')
+  const doPeersMatchMembers = required.some((node) => node.isListed && hosts.has(hostOf(node)))
+
+  // A reverse proxy or an unresolved name could still lead to a member.
+  const isNotAMember = (node: ProbeResult) =>
+    doPeersMatchMembers &&
+    node.resolvedAddress !== undefined &&
+    !isBehindReverseProxy(node) &&
+    !hosts.has(node.resolvedAddress)
+
+  return (node, failure) => {
+    const { code } = failure
+    // A labeled loopback address, as in `kv03=127.0.0.1:9003`, suggests an SSH tunnel.
+    const isTunnel = node.name !== '' && isLoopback(node)
+
+    if (code === 'too-old' && isStandalone && isLoopback(node))
+      return { ...failure, code: 'too-old-image' }
+    if (code === 'dns-error' && !node.isListed) return { ...failure, code: 'member-dns-error' }
+    if (code === 'refused' && node.membership.members.length > 0) return { code: 'sqs-port-closed' }
+    if (code === 'refused' && isTunnel) return { code: 'tunnel-refused' }
+    if (code === 'reset' && isTunnel) return { code: 'tunnel-reset' }
+    if (NO_RESPONSE.has(code) && isNotAMember(node))
+      return { code: 'not-a-member', members, cause: failure }
+    return haveAllRefused ? { code: 'all-refused' } : failure
+  }
+}

@@ -1,0 +1,45 @@
+import { type Discovery, isReady, type ProbeResult, type RaftMode } from '../model.ts'
+import { kindOf } from './failures.ts'
+import { type Cluster, hostOf } from './identity.ts'
+
+/** Decides whether the reported members can be probed from the runner, or only counted. */
+export function classifyDiscovery(
+  probed: ProbeResult[],
+  cluster: Cluster,
+  mode: RaftMode,
+): Discovery {
+  if (mode === 'off') return 'off'
+  if (cluster.members.length === 0) return 'unavailable'
+  const areMembersRoutable = probed.some((node) =>
+    node.isListed ? cluster.hosts.has(hostOf(node)) : runsElastickv(node),
+  )
+  return areMembersRoutable || mode === 'strict' ? 'members' : 'count-only'
+}
+
+/**
+ * Returns the listed nodes, followed by the discovered ones. A member on a host that is already
+ * covered is probably the same node under another address, so it is added only if it alone
+ * reports not ready.
+ */
+export function findRequiredNodes(probed: ProbeResult[], discovery: Discovery): ProbeResult[] {
+  const required = probed.filter(({ isListed }) => isListed)
+  if (discovery !== 'members') return required
+
+  const coveredHosts = new Set(required.map(hostOf))
+  const notReadyHosts = new Set(required.filter(reportsNotReady).map(hostOf))
+  for (const node of probed.filter(({ isListed }) => !isListed)) {
+    const host = hostOf(node)
+    const isNewlyNotReady = reportsNotReady(node) && !notReadyHosts.has(host)
+    if (isNewlyNotReady || !coveredHosts.has(host)) required.push(node)
+    if (isNewlyNotReady) notReadyHosts.add(host)
+    coveredHosts.add(host)
+  }
+  return required
+}
+
+/** Whether elastickv itself reported that it is not ready. */
+export const reportsNotReady = ({ health }: ProbeResult): boolean =>
+  kindOf(health.failure) === 'not-ready'
+
+const runsElastickv = (node: ProbeResult): boolean =>
+  isReady(node) || reportsNotReady(node) || node.membership.members.length > 0

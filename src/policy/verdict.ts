@@ -1,0 +1,63 @@
+import {
+  type Evaluation,
+  isReady,
+  type Member,
+  type PartitionedQueue,
+  type ProbeResult,
+  type Queue,
+  type RaftMode,
+  type Verdict,
+} from '../model.ts'
+import { createAgreementCheck } from './agreement.ts'
+import { checkCoverage } from './coverage.ts'
+import { createDiagnosis } from './diagnosis.ts'
+import { type FailureKind, kindOf } from './failures.ts'
+import { findRaftIds, locateMembers, mergeMembers } from './identity.ts'
+import { classifyDiscovery, findRequiredNodes } from './required-nodes.ts'
+
+/** Works out which nodes are required, and what is wrong with each of them or with the cluster. */
+export function evaluate(probed: ProbeResult[], members: Member[], mode: RaftMode): Evaluation {
+  const cluster = locateMembers(mergeMembers([members]), probed)
+  const discovery = classifyDiscovery(probed, cluster, mode)
+  const required = findRequiredNodes(probed, discovery)
+
+  const diagnose = createDiagnosis(required, cluster)
+  const checkAgreement = createAgreementCheck(probed, cluster, mode)
+  const raftIds = findRaftIds(cluster.members)
+  const nodes = required.map((node) => ({
+    ...node,
+    raftId: raftIds.get(node.url.hostname),
+    failure: node.health.failure ? diagnose(node, node.health.failure) : checkAgreement(node),
+  }))
+
+  const needsCoverage =
+    nodes.some(isReady) && nodes.every((node) => isReady(node) || kindOf(node.failure) === 'outage')
+  const clusterFailure = needsCoverage
+    ? checkCoverage(required, cluster, discovery, mode)
+    : undefined
+  return { nodes, discovery, clusterFailure }
+}
+
+/**
+ * The gate passes if there is no failure. It passes with a warning if every failure is an outage
+ * and every queue in `queues` already exists, because the release then creates none.
+ */
+export function decide(evaluation: Evaluation, queues: Queue[] = []): Verdict {
+  if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
+    return { ...evaluation, outcome: 'passed', queues: [] }
+  if (hasOnlyOutages(evaluation) && allExist(queues))
+    return { ...evaluation, outcome: 'passed-with-warning', queues }
+  return { ...evaluation, outcome: 'failed', queues }
+}
+
+/** Whether there is an outage and no other failure. */
+export function hasOnlyOutages(evaluation: Evaluation): boolean {
+  const kinds = failureKinds(evaluation)
+  return kinds.length > 0 && kinds.every((kind) => kind === 'outage')
+}
+
+const failureKinds = ({ nodes, clusterFailure }: Evaluation): FailureKind[] =>
+  [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => kindOf(one) ?? [])
+
+const allExist = (queues: Queue[]): queues is [PartitionedQueue, ...PartitionedQueue[]] =>
+  queues.length > 0 && queues.every(({ state }) => state === 'partitioned')

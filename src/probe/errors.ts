@@ -1,0 +1,33 @@
+import type { Failure, NodeFailureCode } from '../model.ts'
+
+/** Carries an already classified failure through an API that only passes errors. */
+export class ProbeError extends Error {
+  readonly failure: Failure
+
+  constructor(failure: Failure) {
+    super(failure.evidence)
+    this.failure = failure
+  }
+}
+
+/** Matched against an error's code and message. The first match wins. */
+const PATTERNS: [RegExp, NodeFailureCode][] = [
+  [/ECONNREFUSED/, 'refused'],
+  [/ECONNRESET|EPIPE/, 'reset'],
+  [/EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'connect-failed'],
+  [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
+  [/wrong.version/i, 'expects-http'],
+  [/HPE_/, 'not-http'],
+  [/CERT|UNABLE_TO/, 'bad-certificate'],
+]
+
+/** Maps any network error to a failure. */
+export function classifyError(error: unknown): Failure {
+  if (error instanceof ProbeError) return error.failure
+  const { errors, cause, code, message } = error as NodeJS.ErrnoException & { errors?: unknown[] }
+  // Node.js aggregates the errors of a host's addresses, and undici wraps errors in vaguer ones.
+  const inner = errors?.[0] ?? cause
+  if (inner) return classifyError(inner)
+  const match = PATTERNS.find(([pattern]) => pattern.test(`${code} ${message}`))
+  return { code: match?.[1] ?? 'request-failed', evidence: message }
+}

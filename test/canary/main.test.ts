@@ -1,0 +1,57 @@
+import { test } from 'vitest'
+import { startCluster } from '../fakes/cluster.ts'
+import { runAction } from '../fakes/runner.ts'
+import { FakeSqsCluster } from '../fakes/sqs-cluster.ts'
+import { formatRun } from '../helpers/format-run.ts'
+
+test.concurrent('proves a cluster that serves', async ({ expect }) => {
+  const nodes = { host: '127.0.0.1' }
+  const cluster = await startCluster(['ready', 'ready', 'ready'], nodes, new FakeSqsCluster())
+  const inputs = {
+    // This machine as well, but the rules for proxies make no exception for it.
+    peers: cluster.peers.replaceAll('127.0.0.1', '0.0.0.0'),
+    'raft-port': 'none',
+    'access-key-id': 'masked',
+    'secret-access-key': 'hidden',
+  }
+  // These are for other calls than those of the canary.
+  const settings = {
+    http_proxy: 'http://127.0.0.1:1',
+    AWS_USE_FIPS_ENDPOINT: 'true',
+    AWS_USE_DUALSTACK_ENDPOINT: 'true',
+  }
+  const run = await runAction('canary', inputs, settings)
+  // The nodes share a host, and have another port in each run.
+  const stablePage = formatRun(run, cluster).replace(/n(\d) \(0.0.0.0:\d+\)/g, 'n$1 (kv0$1:9324)')
+  await expect(stablePage).toMatchFileSnapshot('../snapshots/canary-passed.md')
+})
+
+test.concurrent('tells what failed, in the words of the cluster', async ({ expect }) => {
+  const cluster = await startCluster(['ready', 'ready', 'ready'], {}, new FakeSqsCluster())
+  cluster.before = (call) => call === 'ReceiveMessage' && 'a | `b`\n##[error]c'
+  const run = await runAction('canary', cluster.inputs)
+  await expect(formatRun(run, cluster)).toMatchFileSnapshot('../snapshots/canary-failed.md')
+})
+
+test.concurrent('shows why the gate is closed, and creates nothing', async ({ expect }) => {
+  const cluster = await startCluster(['ready', 'old'], {}, new FakeSqsCluster())
+  const calls = new Set<string>()
+  cluster.before = (call) => void calls.add(call)
+  const { exitCode, log, outputs } = await runAction('canary', cluster.inputs)
+  expect(log).toContain('::error')
+  expect([exitCode, outputs]).toEqual([1, { proven: 'false' }])
+  expect([...calls].sort()).toEqual(['Configuration', 'sqs_health'])
+})
+
+test.concurrent('proves nothing if it is cancelled, even in its last call', async ({ expect }) => {
+  const cluster = await startCluster(['ready'], {}, new FakeSqsCluster())
+  const run = await runAction('canary', cluster.inputs, {}, (child) => {
+    let isDeleted = false
+    cluster.before = (call) => {
+      if (isDeleted) for (const signal of ['SIGINT', 'SIGTERM'] as const) child.kill(signal)
+      isDeleted ||= call === 'DeleteQueue'
+      return undefined
+    }
+  })
+  expect([run.exitCode, run.outputs]).toEqual([1, { proven: 'false' }])
+})

@@ -1,0 +1,94 @@
+import { createHash } from 'node:crypto'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { json } from 'node:stream/consumers'
+import { FakeCluster, type Refusal } from './cluster.ts'
+
+/** What comes with the calls of the canary. */
+interface Input {
+  QueueName: string
+  QueueNamePrefix?: string
+  QueueUrl?: string
+  Attributes: object
+  AttributeNames: string[]
+  tags: object
+  MessageBody: string
+  MessageGroupId: string
+  ReceiptHandle: string
+  WaitTimeSeconds: number
+}
+
+/** A cluster that also serves one queue. */
+export class FakeSqsCluster extends FakeCluster {
+  queue: { name: string; Attributes: object; Tags: object; messages: string[] } | undefined
+  /** What was sent since the queue was created. */
+  sent: string[] = []
+
+  /** Runs before each call, also to the queue, such as SendMessage. */
+  override before(_call: string, _node: string, _input?: Input): Refusal | Promise<Refusal> {
+    return
+  }
+
+  /** What becomes of the messages between sender and receiver. */
+  deliver(messages: string[]): string[] {
+    return messages
+  }
+
+  /** Whether a message is kept. What comes again is not. */
+  isNew(message: string): boolean {
+    return !this.sent.includes(message)
+  }
+
+  override async serve(
+    request: IncomingMessage,
+    response: ServerResponse,
+    node: string,
+    health: string,
+  ) {
+    const target = request.headers['x-amz-target']
+    if (!target) return super.serve(request, response, node, health)
+    const call = `${target}`.replace('AmazonSQS.', '')
+    const input = (await json(request)) as Input
+    let message = await this.before(call, node, input)
+    const isKnown = this.queue && input.QueueUrl?.endsWith(`/${this.queue.name}`)
+    if (!isKnown && !/CreateQueue|ListQueues/.test(call)) message ||= 'queue does not exist'
+    if (message) response.writeHead(500).end(JSON.stringify({ __type: 'InternalFailure', message }))
+    else response.end(JSON.stringify(this.answer(call, input)))
+  }
+
+  answer(call: string, input: Input): object {
+    if (call === 'CreateQueue') {
+      const { QueueName: name, Attributes, tags: Tags } = input
+      this.queue ??= { name, Attributes, Tags, messages: [] }
+    }
+    if (call === 'ListQueues')
+      return { QueueUrls: this.queue ? [`http://any/${this.queue.name}`] : [] }
+    if (!this.queue) return {}
+    const { messages } = this.queue
+    switch (call) {
+      case 'SendMessage':
+        if (this.isNew(input.MessageBody)) messages.push(input.MessageBody)
+        this.sent.push(input.MessageBody)
+        return { MD5OfMessageBody: md5(input.MessageBody) }
+      case 'ReceiveMessage':
+        return {
+          Messages: this.deliver(messages)
+            .slice(0, 1)
+            .map((Body) => ({ Body, MD5OfBody: md5(Body), ReceiptHandle: Body })),
+        }
+      case 'DeleteMessage':
+        if (messages.includes(input.ReceiptHandle))
+          messages.splice(messages.indexOf(input.ReceiptHandle), 1)
+        return {}
+      case 'DeleteQueue':
+        this.queue = undefined
+        this.sent = []
+        return {}
+      case 'GetQueueAttributes':
+        return input.AttributeNames.includes('All') ? this.queue : {}
+      default: // ListQueueTags
+        return this.queue
+    }
+  }
+}
+
+const md5 = (text: string): string => createHash('md5').update(text).digest('hex')
