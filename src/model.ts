@@ -1,3 +1,15 @@
+/** The version in `package.json`. A test keeps the two in sync. */
+export const VERSION = '1.0.0'
+
+/** The most nodes, listed or discovered, that the gate accepts. */
+export const MAX_NODES = 1_000
+
+/** The most queues that `queues` may list. */
+export const MAX_QUEUES = 1_000
+
+/** The most waves of probes in one poll: the listed nodes, then two rounds of discovered ones. */
+export const MAX_WAVES = 3
+
 /** A node to probe. */
 export interface ClusterNode {
   /** The label in `n1=kv01`, or empty. */
@@ -12,6 +24,16 @@ export interface ClusterNode {
 export const isBehindReverseProxy = ({ url }: ClusterNode): boolean =>
   url.protocol === 'https:' || url.pathname !== '/'
 
+/** A URL without its scheme and trailing slash, such as `kv01:9324` or `proxy.example/kv01`. */
+export const formatAddress = (url: URL): string => (url.host + url.pathname).replace(/\/$/, '')
+
+/** How the process was started, and what it should print. */
+export interface Invocation {
+  isCli: boolean
+  isJson: boolean
+  isVerbose: boolean
+}
+
 /** The gate's validated inputs. */
 export interface Inputs {
   peers: ClusterNode[]
@@ -23,6 +45,27 @@ export interface Inputs {
   capability: string
   timeoutMs: number
   waitMs: number
+  region: string
+  credentials: Credentials | undefined
+  /** Remarks about inputs that are valid but suspicious. */
+  warnings: string[]
+}
+
+/** Signs SQS requests. Health probes are always anonymous. */
+export interface Credentials {
+  accessKeyId: string
+  secretAccessKey: string
+}
+
+/** One or more inputs are invalid. */
+export class InputError extends Error {
+  /** One line per invalid input. */
+  readonly errors: string[]
+
+  constructor(errors: string[]) {
+    super(errors.join('\n'))
+    this.errors = errors
+  }
 }
 
 /** `raft-port` left empty, set to ports, or set to `none`. */
@@ -34,6 +77,7 @@ export type NodeFailureCode =
   | 'too-old-image'
   | 'missing-capability'
   | 'unhealthy'
+  | 'down-after-not-ready'
   | 'refused'
   | 'all-refused'
   | 'sqs-port-closed'
@@ -43,6 +87,7 @@ export type NodeFailureCode =
   | 'connect-failed'
   | 'response-timeout'
   | 'server-error'
+  | 'down-behind-proxy'
   | 'not-a-member'
   | 'multiple-addresses'
   | 'dns-error'
@@ -53,14 +98,21 @@ export type NodeFailureCode =
   | 'not-http'
   | 'bad-certificate'
   | 'proxy-error'
+  | 'proxy-upstream-error'
   | 'login-required'
-  | 'invalid-response'
+  | 'unexpected-status'
+  | 'invalid-body'
+  | 'oversized-body'
   | 'request-failed'
   | 'membership-mismatch'
   | 'raft-unavailable'
 
 /** Why the gate can't be sure that it probed the whole cluster. */
-export type ClusterFailureCode = 'unprobed-members' | 'single-node'
+export type ClusterFailureCode =
+  | 'unprobed-members'
+  | 'single-node'
+  | 'discovery-incomplete'
+  | 'too-many-nodes'
 
 /** Every reason for which the gate can fail. */
 export type FailureCode = NodeFailureCode | ClusterFailureCode
@@ -70,6 +122,10 @@ export interface Failure<Code extends FailureCode = NodeFailureCode> {
   code: Code
   /** What was observed, such as an HTTP status or a socket error. Untrusted text. */
   evidence?: string
+  /** The response body, or the part of it that matters. Untrusted text. */
+  body?: string
+  /** Set if the failure is a timeout. */
+  timeoutMs?: number
   /** The members involved. */
   members?: Member[]
   /** The lower-level failure that this one explains. */
@@ -107,12 +163,16 @@ export interface Membership {
   /** Empty unless every port answered. */
   members: Member[]
   failure?: Failure
+  /** Set if a list was discarded for exceeding the node limit. */
+  isOversized?: true
 }
 
 /** Everything one probe learned about a node. */
 export interface ProbeResult extends ClusterNode {
   /** Undefined if its host name resolves to no address, or to several hosts. */
   resolvedAddress: string | undefined
+  /** The origin of the runner's proxy, if the health probe went through it. */
+  proxy: string | undefined
   health: Health
   membership: Membership
   latencyMs: number
@@ -121,8 +181,16 @@ export interface ProbeResult extends ClusterNode {
 /** A node is ready when it advertises the capability. */
 export const isReady = ({ health }: ProbeResult): boolean => health.status === 'advertises'
 
+/** A probe result, plus what earlier polls of this run learned about the node. */
+export interface Observation extends ProbeResult {
+  /** The last member list it reported, in this poll or an earlier one. */
+  latestMembers: Member[]
+  /** Set if it reported not ready in an earlier poll and has not been ready since. */
+  earlierFailure: Failure | undefined
+}
+
 /** A node that must be ready for the gate to pass. */
-export interface RequiredNode extends ProbeResult {
+export interface RequiredNode extends Observation {
   raftId: string | undefined
   /** Why it fails the gate: its diagnosed health failure, or a failed membership check. */
   failure: Failure | undefined
@@ -146,13 +214,30 @@ export interface Evaluation {
   clusterFailure: Failure<ClusterFailureCode> | undefined
 }
 
-/** What a queue lookup found. */
-export type QueueState = 'missing' | 'not partitioned' | 'partitioned' | 'forbidden' | 'unknown'
+/** What a queue lookup found. Only the first three are definite answers. */
+export type QueueState =
+  | 'partitioned'
+  | 'not-partitioned'
+  | 'missing'
+  /** elastickv requires credentials, or rejected them. */
+  | 'unauthorized'
+  /** A 5xx status, as during a leader election. */
+  | 'unavailable'
+  /** Any other response, typically from a reverse proxy. */
+  | 'unexpected-response'
+  | 'no-response'
+  | 'not-queried'
 
 /** The lookup result for one queue in `queues`. */
 export interface Queue {
   name: string
   state: QueueState
+  /** The node that this result came from. */
+  node?: ClusterNode
+  /** Its status and error message. Untrusted text. */
+  evidence?: string
+  /** Why it did not respond. */
+  failure?: Failure
 }
 
 /** A queue that already exists with two or more partitions. */
@@ -165,3 +250,15 @@ export type Verdict = Evaluation &
     | { outcome: 'passed-with-warning'; queues: [PartitionedQueue, ...PartitionedQueue[]] }
     | { outcome: 'failed'; queues: Queue[] }
   )
+
+/** One request and its outcome, for the debug log. */
+export interface RequestTrace {
+  method: string
+  url: string
+  resolvedAddress?: string | undefined
+  proxy?: string | undefined
+  response?: { statusCode: number; body: Buffer } | undefined
+  members?: Member[] | undefined
+  failure?: Failure | undefined
+  durationMs: number
+}

@@ -1,44 +1,89 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Inputs, isReady, type Member, type ProbeResult, type Verdict } from './model.ts'
-import { findUnprobedNodes } from './policy/discovery.ts'
-import { mergeAnswers } from './policy/queues.ts'
-import { reportsNotReady } from './policy/required-nodes.ts'
-import { decide, evaluate, hasOnlyOutages } from './policy/verdict.ts'
+import {
+  type Evaluation,
+  type Inputs,
+  isReady,
+  MAX_WAVES,
+  type Observation,
+  type Queue,
+  type Verdict,
+} from './model.ts'
+import { planNextWave } from './policy/discovery.ts'
+import { type History, NO_HISTORY, recall, remember } from './policy/history.ts'
+import { findRetryable, mergeAnswers } from './policy/queues.ts'
+import { decide, evaluate, hasOnlyOutages, isWorthRetrying } from './policy/verdict.ts'
 import { configureDns } from './probe/dns.ts'
-import type { SendRequest } from './probe/http.ts'
+import type { Network } from './probe/http.ts'
 import { probeNode } from './probe/node.ts'
 import { lookUpQueues } from './probe/queues.ts'
 
 const POLL_INTERVAL_MS = 1_000
 
-/** Polls the cluster until the step passes or `wait` runs out. */
+/** A leader election takes about 3 s, during which every queue lookup fails. */
+const ELECTION_GRACE_MS = 5_000
+const LOOKUP_INTERVAL_MS = 250
+
+/** Polls the cluster until the gate passes or `wait` runs out, and returns the last poll's verdict. */
 export async function pollCluster(
   inputs: Inputs,
-  send: SendRequest,
-  onRetry?: (verdict: Verdict, remainingMs: number) => void,
+  network: Network,
+  onPoll?: (verdict: Verdict, willRetry: boolean) => void,
 ): Promise<Verdict> {
-  const { peers, raft, timeoutMs, waitMs } = inputs
-  configureDns(peers.length, timeoutMs)
-  const endsAt = performance.now() + waitMs
-  let members: Member[] = []
-  let hasSeenNotReady = false
+  configureDns(inputs.peers.length, inputs.timeoutMs)
+  const endsAt = performance.now() + inputs.waitMs
+  let history = NO_HISTORY
   for (;;) {
-    const probed: ProbeResult[] = []
-    for (let wave = peers; wave.length > 0; wave = findUnprobedNodes(probed, members, inputs)) {
-      probed.push(...(await Promise.all(wave.map((node) => probeNode(node, inputs, send)))))
-      const reported = probed.flatMap(({ membership }) => membership.members)
-      if (reported.length > 0) members = reported
-    }
-    const evaluation = evaluate(probed, members, raft.mode)
-    hasSeenNotReady ||= evaluation.nodes.some(reportsNotReady)
-    const names = !hasSeenNotReady && hasOnlyOutages(evaluation) ? inputs.queues : []
-    const answers = await lookUpQueues(names, evaluation.nodes.filter(isReady), send, timeoutMs)
-    const queues = names.map((name, index) => mergeAnswers(name, answers[index] ?? []))
+    const probed = await probeCluster(inputs, network, history)
+    const evaluation = evaluate(probed, inputs.raft.mode)
+    history = remember(history, probed, evaluation.nodes)
+    const queues = hasOnlyOutages(evaluation)
+      ? await confirmQueues(evaluation, inputs, network)
+      : []
     const verdict = decide(evaluation, queues)
 
-    const remainingMs = endsAt - performance.now()
-    if (verdict.outcome !== 'failed' || remainingMs <= 0) return verdict
-    onRetry?.(verdict, remainingMs)
+    const willRetry = isWorthRetrying(verdict) && performance.now() < endsAt
+    onPoll?.(verdict, willRetry)
+    if (!willRetry) return verdict
     await sleep(POLL_INTERVAL_MS)
+  }
+}
+
+/** Probes the listed nodes concurrently, then the members they report, and so on. */
+async function probeCluster(
+  inputs: Inputs,
+  network: Network,
+  history: History,
+): Promise<Observation[]> {
+  const probed: Observation[] = []
+  let wave = inputs.peers
+  for (let count = 0; count < MAX_WAVES && wave.length > 0; count++) {
+    const results = await Promise.all(wave.map((node) => probeNode(node, inputs, network)))
+    probed.push(...results.map((result) => recall(history, result)))
+    wave = planNextWave(probed, inputs)
+  }
+  return probed
+}
+
+/** Looks up `queues` on every ready node, because without `--raftSqsMap` only the leader answers. */
+async function confirmQueues(
+  evaluation: Evaluation,
+  inputs: Inputs,
+  network: Network,
+): Promise<Queue[]> {
+  const endsAt = performance.now() + ELECTION_GRACE_MS
+  let queues = inputs.queues.map((name): Queue => ({ name, state: 'not-queried' }))
+  let names = inputs.queues
+  let nodes = evaluation.nodes.filter(isReady)
+  for (;;) {
+    const answers = await Promise.all(
+      nodes.map((node) => lookUpQueues(node, names, inputs, network)),
+    )
+    queues = mergeAnswers([...queues, ...answers.flat()])
+    names = findRetryable(queues, evaluation)
+    nodes = nodes.filter((_, index) =>
+      answers[index]?.every(({ state }) => state !== 'no-response'),
+    )
+    if (names.length === 0 || nodes.length === 0 || performance.now() >= endsAt) return queues
+    await sleep(LOOKUP_INTERVAL_MS)
   }
 }

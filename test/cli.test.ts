@@ -1,38 +1,107 @@
 import { exec } from 'node:child_process'
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { test } from 'vitest'
+import { parse } from 'yaml'
 import { startCluster } from './fakes/cluster.ts'
+import { startQueueCluster } from './fakes/queue-cluster.ts'
+import { verifySignature } from './fakes/sigv4.ts'
+import { stabilize } from './helpers/format-run.ts'
 
-/** The source, unless the environment has a command that somebody installed. */
+/** The source, unless COMMAND names an installed CLI. */
 const { COMMAND = 'node src/gate.ts', PATH } = process.env
 
-interface Result {
-  exitStatus: number
-  output: string
-}
-
-/** Runs the command as a person does. */
-const run = (args: string) =>
-  new Promise<Result>((resolve) => {
-    exec(`${COMMAND} ${args}`, { env: { PATH } }, (error, stdout, stderr) =>
-      resolve({ exitStatus: Number(error?.code ?? 0), output: stdout + stderr }),
+const run = (args, env = {}) =>
+  new Promise((resolve) => {
+    exec(`${COMMAND} ${args}`, { env: { PATH, ...env } }, (error, stdout, stderr) =>
+      resolve({ exitCode: error?.code ?? 0, stdout, stderr }),
     )
   })
 
-test('the command says the same as the action, in plain text', async ({ expect }) => {
+/** Runs the CLI in a workflow step, and also returns its step outputs. */
+async function runInStep(args, env) {
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'cli-'))
+  const GITHUB_OUTPUT = join(directory.path, 'outputs')
+  writeFileSync(GITHUB_OUTPUT, '')
+  return {
+    ...(await run(args, { GITHUB_OUTPUT, ...env })),
+    outputs: readFileSync(GITHUB_OUTPUT, 'utf8'),
+  }
+}
+
+const portsOf = ({ port, raftPort }) => `--default-port ${port} --raft-port=${raftPort}`
+
+test.concurrent('prints plain text, and exits 0, 1 or 2', async ({ expect }) => {
   const cluster = await startCluster(['ready', 'old'])
-  const ports = `--default-port ${cluster.port} --raft-port=${cluster.raftPort}`
-  // A script that was saved on Windows has a \r at the end of each line.
-  const [open, closed, ...wrong] = await Promise.all([
-    run(`127.0.0.2\r --default-port ${cluster.port}\r --raft-port none\r`),
-    run(`127.0.0.2 127.0.0.3 ${ports}`),
+  const runs = await Promise.all([
+    // A script saved on Windows ends each line with \r.
+    run(`127.0.0.2\r --default-port ${cluster.port}\r --raft-port 1 --raft-port none\r`),
+    run(`127.0.0.2 127.0.0.3 ${portsOf(cluster)}`),
     run(''),
-    run('kv01 "" kv03'),
+    run('kv01 "" kv03 --timeout 5'),
     run('kv01 --tiemout 5s'),
-    run('kv01 --timeout 5'),
+    run('kv01 --queues a.fifo b.fifo'),
   ])
-  const statuses = [open, closed, ...wrong].map((result) => result?.exitStatus)
-  expect(statuses).toEqual([0, 1, 2, 2, 2, 2])
-  const outputs = [open, closed, ...wrong].map((result) => result?.output)
-  const text = outputs.join('\n').replaceAll(`:${cluster.port}`, ':9324')
-  await expect(text).toMatchFileSnapshot('snapshots/cli.txt')
+  const pages = runs.map(
+    ({ exitCode, stdout, stderr }) =>
+      `--- exit code ${exitCode}\n${stdout}${stderr && `(stderr)\n${stderr}`}`,
+  )
+  await expect(stabilize(pages.join('\n'), cluster)).toMatchFileSnapshot('snapshots/cli.txt')
+})
+
+test.concurrent('joins repeated list options, and prints only JSON on stdout', async ({
+  expect,
+}) => {
+  const cluster = await startQueueCluster(['ready', 'ready', 'down'])
+  const peers = '--peers 127.0.0.2 --peers 127.0.0.3 127.0.0.4'
+  const queues = '--queues new.fifo --queues "" --queues orders.fifo --queues orders.fifo'
+  const { exitCode, stdout, stderr } = await runInStep(
+    `${peers} ${queues} ${portsOf(cluster)} --json --verbose --wait 1s`,
+  )
+  expect(exitCode).toBe(1)
+  expect(stderr).toMatch(/^debug: GET /m)
+  await expect(stabilize(stdout, cluster)).toMatchFileSnapshot('snapshots/cli-json.txt')
+})
+
+test.concurrent('prints JSON for invalid options too', async ({ expect }) => {
+  const { exitCode, stdout, outputs } = await runInStep('--json kv01 --nope')
+  expect([exitCode, JSON.parse(stdout)]).toMatchObject([2, { outcome: 'failed', nodes: [] }])
+  expect(outputs).toMatch(/^all-advertise<<.*\nfalse$/m)
+})
+
+test.concurrent('reads credentials from HTFIFO_*, ignores AWS_*, and never prints the secret', async ({
+  expect,
+}) => {
+  const cluster = await startQueueCluster(['ready', 'ready', 'down'])
+  cluster.intercept = (_, request, body) =>
+    verifySignature(request, body, { id: 'id', secret: 'hunter2' })
+  const args = `${cluster.peers} ${portsOf(cluster)} --queues orders.fifo --verbose`
+  const runs = await Promise.all([
+    runInStep(args, {
+      HTFIFO_ACCESS_KEY_ID: 'id',
+      HTFIFO_SECRET_ACCESS_KEY: 'hunter2',
+      AWS_REGION: 'eu-west-1',
+    }),
+    run(args, { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'hunter2' }),
+    run(`${args} --secret-access-key=hunter2`),
+    run(`${args} --secret-access-key hunter2`),
+    run(`${args} --secret-key=hunter2`),
+  ])
+  expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 1, 2, 2, 2])
+  expect(JSON.stringify(runs)).not.toMatch(/hunter2|add-mask/)
+})
+
+test.concurrent('--help covers every input, and like --version writes no step outputs', async ({
+  expect,
+}) => {
+  const [help, version] = await Promise.all([runInStep('--help'), runInStep('--version')])
+  const packageVersion = JSON.parse(readFileSync('package.json', 'utf8')).version
+  expect(version).toMatchObject({ exitCode: 0, stdout: `${packageVersion}\n`, outputs: '' })
+  expect(help).toMatchObject({ exitCode: 0, outputs: '' })
+  for (const name in parse(readFileSync('action.yml', 'utf8')).inputs)
+    expect(help.stdout).toContain(
+      name.includes('key') ? `HTFIFO_${name.toUpperCase().replaceAll('-', '_')}` : `--${name} <`,
+    )
+  await expect(help.stdout).toMatchFileSnapshot('snapshots/cli-help.txt')
 })

@@ -8,7 +8,7 @@ const ALLOWED: Record<string, string[]> = {
   policy: ['model.ts'],
   inputs: ['model.ts', 'packages'],
   probe: ['model.ts', 'packages'],
-  report: ['model.ts', 'policy', 'inputs', 'probe', 'packages'],
+  report: ['model.ts', 'policy', 'packages'],
   'poll.ts': ['model.ts', 'policy', 'probe', 'packages'],
   'gate.ts': ['model.ts', 'inputs', 'probe', 'poll.ts', 'report', 'packages'],
   canary: ['model.ts', 'inputs', 'probe', 'poll.ts', 'report', 'packages'],

@@ -25813,159 +25813,158 @@ function(e,t){for(var r=0;r<t.length;r++){var i=t[r];i.enumerable=i.enumerable||
 
 /***/ }),
 
-/***/ 5670:
+/***/ 708:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   I: () => (/* binding */ describeFailure),
-/* harmony export */   S: () => (/* binding */ explainFailure)
+/* harmony export */   e: () => (/* binding */ CANARY_TAG),
+/* harmony export */   j: () => (/* binding */ deleteQueue)
 /* harmony export */ });
-/* harmony import */ var _probe_deadline_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4304);
-/* harmony import */ var _report_format_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2011);
-/* harmony import */ var _report_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(2822);
-/* harmony import */ var _report_text_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5655);
-/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3065);
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8500);
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _client_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6813);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4137);
 
 
 
-
-
-/** Explains why a step failed, such as "create the queue", and says what to do first. */
-function explainFailure(name, failure, inputs) {
-    const { sign, first } = _failures_js__WEBPACK_IMPORTED_MODULE_1__/* .FAILURES */ .EM[failure.cause];
-    const facts = collectFacts(failure, inputs);
-    const text = `Could not ${name}: ${describeFailure(failure, inputs)}. ${(0,_report_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fill */ .G)(first, facts)}`;
-    // Words of elastickv that were recognized are not in the text yet.
-    return sign ? `${text}\n\nThe answer to ${facts.call} was ${facts.evidence}.` : text;
-}
-/** Says in half a sentence who failed, and what was seen. */
-function describeFailure(failure, inputs) {
-    const who = failure.node ? (0,_report_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNode */ .et)(failure.node) : 'the canary';
-    return `${who} ${(0,_report_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fill */ .G)(_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .FAILURES */ .EM[failure.cause].seen, collectFacts(failure, inputs))}`;
-}
-/** What the words about a failure may mention. */
-const collectFacts = ({ call = '', evidence }, { queue, partitions, timeoutMs }) => ({
-    call: (0,_report_text_js__WEBPACK_IMPORTED_MODULE_4__/* .quote */ .hD)(call),
-    evidence: (0,_report_text_js__WEBPACK_IMPORTED_MODULE_4__/* .quote */ .hD)(evidence),
-    queue: (0,_report_text_js__WEBPACK_IMPORTED_MODULE_4__/* .quote */ .hD)(queue),
-    partitions: `${partitions}`,
-    longerTimeout: (0,_report_format_js__WEBPACK_IMPORTED_MODULE_2__/* .describeSetting */ .w)('timeout', (0,_probe_deadline_js__WEBPACK_IMPORTED_MODULE_0__/* .formatDuration */ .a3)(3 * timeoutMs)),
-});
-
-
-/***/ }),
-
-/***/ 3065:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   EM: () => (/* binding */ FAILURES),
-/* harmony export */   lO: () => (/* binding */ findCause),
-/* harmony export */   zg: () => (/* binding */ StepError)
-/* harmony export */ });
-/** An error that ends a step of the canary. */
-class StepError extends Error {
-    failure;
-    constructor(failure) {
-        super(failure.evidence);
-        this.failure = failure;
+const CANARY_TAG = 'htfifo-canary';
+async function deleteQueue(nodes, inputs, retryMs) {
+    const endsAt = performance.now() + retryMs;
+    const clients = nodes.map((node) => (0,_client_js__WEBPACK_IMPORTED_MODULE_1__/* .createClient */ .U)(node, { ...inputs, timeoutMs: 3_000 }));
+    for (;;) {
+        const results = await Promise.allSettled(clients.map(deleteIfListed));
+        const wasListed = results.flatMap((result) => result.status === 'fulfilled' ? [result.value] : []);
+        const errors = results.flatMap((result) => result.status === 'rejected' ? [result.reason] : []);
+        const deletionError = errors.find(({ failure }) => failure.call !== 'ListQueues');
+        if (!deletionError && wasListed.length > 0 && !wasListed.includes(true))
+            return;
+        if (performance.now() >= endsAt) {
+            const listError = errors.find(({ failure }) => failure.code !== 'leader-not-mapped') ?? errors[0];
+            const evidence = 'the queue is still listed';
+            throw (deletionError ??
+                listError ??
+                new _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z({ code: 'other', call: 'DeleteQueue', evidence }));
+        }
+        await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(50);
     }
 }
-const FAULT_OF_GROUPS = 'Partitioned queues of your own may have the same fault right now: compare which Raft groups the `--sqsFifoPartitionMap` flag of the nodes gives to them. What to do next: {runbook}#a-queue-loses-or-repeats-messages';
-/**
- * All causes for which a step can fail.
- *
- * `explain.ts` replaces each word in braces, such as {queue}, by what it knows of the run.
- */
-const FAILURES = {
-    'no-leader': {
-        sign: /no raft leader|leader proxy/,
-        seen: 'did not reach the node that leads the cluster',
-        first: 'The cluster is probably electing a new leader. Wait a minute, and rerun this job. What to do next: {runbook}#elastickv-refuses-to-create-the-queue',
-        isUncertain: true,
-    },
-    'unknown-leader': {
-        sign: /leader address not found/,
-        seen: 'does not find the node that leads the cluster in its `--raftSqsMap` flag',
-        first: 'Nothing can be sent or received through this node right now: let your services use another one. Then compare that flag on all nodes. What to do next: {runbook}#elastickv-refuses-to-create-the-queue',
-    },
-    'peer-not-ready': {
-        sign: /every cluster peer/,
-        seen: 'refused, because a node in its `--raftSqsMap` flag does not answer, or is too old',
-        first: 'Search the logs of all nodes for `htfifo capability gate rejected`. That line has the address of the node. What to do next: {runbook}#elastickv-refuses-to-create-the-queue',
-    },
-    'not-mapped': {
-        sign: /every requested partition/,
-        seen: 'refused, because the `--sqsFifoPartitionMap` flag of the node that leads the cluster lacks partitions of {queue}',
-        first: 'See whether that flag has an entry for {queue} on every node. If the number after its colon is not {partitions}, set the `partitions` input to that number. What to do next: {runbook}#elastickv-refuses-to-create-the-queue',
-    },
-    old: {
-        sign: /data plane/,
-        seen: 'refused in the words of an elastickv from before 5 May 2026, which loses the messages of partitioned queues',
-        first: 'If the cluster has no queue with a `PartitionCount` yet, upgrade one node at a time, and only while all other nodes are up. If it has one, or if you are not sure, first read {runbook}#a-node-is-too-old',
-    },
-    key: {
-        sign: /access key|request signature/,
-        seen: 'did not accept the access key',
-        first: 
-        // biome-ignore lint/suspicious/noTemplateCurlyInString: People paste it into a workflow.
-        'Store a key from the file of the `--sqsCredentialsFile` flag in two secrets of your repository, and pass them to the canary: `access-key-id: ${{ secrets.SQS_ACCESS_KEY_ID }}` and `secret-access-key: ${{ secrets.SQS_SECRET_ACCESS_KEY }}`.',
-    },
-    region: {
-        sign: /region does not match/,
-        seen: 'belongs to another region than the one in the `region` input',
-        first: 'Set that input to the value of the `--sqsRegion` flag of the nodes.',
-    },
-    disturbed: {
-        sign: /queue does not exist|queue already exists|receipt handle/,
-        seen: 'has no {queue}, or a different one',
-        first: 'Another canary has probably used that queue at the same time. Add `concurrency: htfifo-canary` to the job, so that one waits for the other. If there was no other canary, check whether `peers` mixes two clusters.',
-    },
-    'receive-error': {
-        sign: /internal error/,
-        call: 'ReceiveMessage',
-        seen: 'could not read the messages of {queue}',
-        first: FAULT_OF_GROUPS,
-    },
-    'wrong-messages': {
-        seen: 'did not get back what it had sent: {evidence}',
-        first: FAULT_OF_GROUPS,
-    },
-    'foreign-queue': {
-        seen: 'has a queue {queue} that no canary made',
-        first: 'The canary has not touched it. Set the `queue` input to a name that no queue has, such as `htfifo-canary-2.fifo`.',
-    },
-    late: {
-        seen: 'did not answer {call} within {evidence}',
-        first: 'Read the log of elastickv on that machine. If the node is only slow or far away, give it more time: {longerTimeout}. What to do next: {runbook}#a-node-is-down',
-        isUncertain: true,
-    },
-    unanswered: {
-        seen: 'did not answer {call}: {evidence}',
-        first: 'Check whether elastickv is running on that machine, and read its log. What to do next: {runbook}#a-node-is-down',
-        isUncertain: true,
-    },
-    cancelled: {
-        seen: 'was cancelled',
-        first: 'Rerun this job if you still want the result.',
-        isUncertain: true,
-    },
-    other: {
-        seen: 'failed with the error {evidence}',
-        first: 'Rerun this job. If it fails again, read the log of the node that leads the cluster.',
-    },
-};
-/** Finds out what elastickv means by its answer to a call. */
-function findCause(call, words) {
-    const causes = Object.entries(FAILURES);
-    const known = causes.find(([, failure]) => failure.sign?.test(words) && (failure.call ?? call) === call);
-    return known?.[0] ?? 'other';
+async function deleteIfListed({ node, sqs, name, url }) {
+    const { QueueUrls = [] } = await sqs.listQueues({ QueueNamePrefix: name });
+    if (QueueUrls.length === 0)
+        return false;
+    const { Tags = {} } = await sqs.listQueueTags({ QueueUrl: url });
+    if (!(CANARY_TAG in Tags))
+        throw new _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z({ code: 'foreign-queue', node });
+    await sqs.deleteQueue({ QueueUrl: url });
+    return true;
 }
 
 
 /***/ }),
 
-/***/ 5725:
+/***/ 6813:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   U: () => (/* binding */ createClient)
+/* harmony export */ });
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8500);
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _aws_sdk_client_sqs__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8868);
+/* harmony import */ var _report_text_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5655);
+/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(9329);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4137);
+
+
+
+
+
+const EXTRA_MS = {
+    CreateQueue: 3_000,
+    ReceiveMessage: 1_000,
+};
+const PLACEHOLDER_CREDENTIALS = { accessKeyId: 'none', secretAccessKey: 'none' };
+function createClient(node, inputs, signal) {
+    const { queue, region, credentials = PLACEHOLDER_CREDENTIALS, timeoutMs } = inputs;
+    const sqs = new _aws_sdk_client_sqs__WEBPACK_IMPORTED_MODULE_3__/* .SQS */ .Qy({
+        endpoint: node.url.origin,
+        region,
+        credentials: { ...credentials },
+        maxAttempts: 1,
+        useDualstackEndpoint: false,
+        useFipsEndpoint: false,
+    });
+    sqs.middlewareStack.add((next) => (args) => {
+        Object.assign(args.request, { path: node.url.pathname });
+        return next(args);
+    }, { step: 'deserialize' });
+    sqs.middlewareStack.add((next, { commandName = '' }) => async (args) => {
+        const call = commandName.replace('Command', '');
+        const callTimeoutMs = timeoutMs + (EXTRA_MS[call] ?? 0);
+        if (signal?.aborted)
+            throw new _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z({ code: 'canceled' });
+        try {
+            const timeout = (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(callTimeoutMs, undefined, { signal, ref: false }).then(() => {
+                throw new _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z({
+                    code: 'timeout',
+                    node,
+                    call,
+                    evidence: (0,_report_text_js__WEBPACK_IMPORTED_MODULE_4__/* .formatDuration */ .a3)(callTimeoutMs),
+                });
+            });
+            return await Promise.race([next(args), timeout]);
+        }
+        catch (error) {
+            sqs.destroy();
+            if (signal?.aborted)
+                throw new _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z({ code: 'canceled', call });
+            throw error instanceof _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z ? error : new _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z((0,_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .classifyCallError */ .lt)(error, call, node));
+        }
+    });
+    return { node, sqs, name: queue, url: new URL(queue, node.url).href };
+}
+
+
+/***/ }),
+
+/***/ 9329:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   lt: () => (/* binding */ classifyCallError),
+/* harmony export */   vk: () => (/* binding */ mayStillCreateQueue)
+/* harmony export */ });
+/* unused harmony export classifyMessage */
+/* harmony import */ var _aws_sdk_client_sqs__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8868);
+/* harmony import */ var _probe_errors_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(835);
+
+
+const PATTERNS = [
+    [/no raft leader|leader proxy/, 'no-leader'],
+    [/leader address not found/, 'leader-not-mapped'],
+    [/every cluster peer/, 'peer-not-ready'],
+    [/every requested partition/, 'queue-not-mapped'],
+    [/data plane/, 'too-old'],
+    [/access key|request signature|Authorization header/, 'unauthorized'],
+    [/region does not match/, 'wrong-region'],
+    [/queue does not exist|queue already exists|receipt handle/, 'queue-changed'],
+    [/^ReceiveMessage: .*internal error/, 'receive-error'],
+];
+const classifyMessage = (call, message) => PATTERNS.find(([pattern]) => pattern.test(`${call}: ${message}`))?.[1] ?? 'other';
+function classifyCallError(error, call, node) {
+    if (error instanceof _aws_sdk_client_sqs__WEBPACK_IMPORTED_MODULE_1__/* .SQSServiceException */ .u9)
+        return { code: classifyMessage(call, error.message), node, call, evidence: error.message };
+    const status = error.$metadata?.httpStatusCode;
+    const evidence = status ? `HTTP ${status}` : `${(0,_probe_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .classifyError */ .f)(error).evidence}`;
+    return { code: 'request-failed', node, call, evidence };
+}
+const INCONCLUSIVE = ['no-leader', 'timeout', 'request-failed', 'canceled'];
+const mayStillCreateQueue = ({ call, code }) => call === 'CreateQueue' && INCONCLUSIVE.includes(code);
+
+
+/***/ }),
+
+/***/ 922:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -25974,149 +25973,290 @@ __nccwpck_require__.d(__webpack_exports__, {
   k: () => (/* binding */ readCanaryInputs)
 });
 
-// EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 7 modules
-var core = __nccwpck_require__(1210);
-// EXTERNAL MODULE: external "node:net"
-var external_node_net_ = __nccwpck_require__(7030);
+// EXTERNAL MODULE: ./src/inputs/reader.ts
+var reader = __nccwpck_require__(9066);
+;// CONCATENATED MODULE: ./src/inputs/duration.ts
+
+const UNIT_MS = {
+    ns: 1e-6,
+    us: 1e-3,
+    µs: 1e-3,
+    μs: 1e-3,
+    ms: 1,
+    s: 1_000,
+    m: 60_000,
+    h: 3_600_000,
+};
+const NUMBER = String.raw `\d+(?:\.\d*)?|\.\d+`;
+const TERM = String.raw `(${NUMBER})\s*(${Object.keys(UNIT_MS).join('|')})\s*`;
+const MAX_DURATION_MS = 2 ** 31 - 1;
+function parseDuration(text) {
+    if (new RegExp(`^(${NUMBER})$`).test(text)) {
+        if (Number(text) === 0)
+            return 0;
+        throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(text)} without a unit. Use ${text}s for seconds or ${text}ms for milliseconds`);
+    }
+    (0,reader/* expectMatch */.rV)(text, new RegExp(`^\\+?(${TERM})+$`, 'i'), 'a duration such as 500ms, 3s or 1m30s');
+    let totalMs = 0;
+    for (const [, amount, unit = ''] of text.toLowerCase().matchAll(new RegExp(TERM, 'g')))
+        totalMs += Number(amount) * (UNIT_MS[unit] ?? 0);
+    return Math.min(Math.round(totalMs), MAX_DURATION_MS);
+}
+function parseTimeout(text) {
+    const timeoutMs = parseDuration(text);
+    if (timeoutMs > 0)
+        return timeoutMs;
+    throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(text)}, expected at least 1ms`);
+}
+
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
 ;// CONCATENATED MODULE: ./src/inputs/list.ts
-/**
- * Splits a list at commas, spaces and line breaks. Throws an error where nothing stands beside a comma: a
- * variable was probably not set, and an item of the list would be missed.
- */
-function list_splitList(list, item) {
-    const entries = list.split(/\s*,\s*|\s+/);
-    const gap = entries.indexOf('');
-    if (gap < 0)
-        return entries;
-    const before = entries[gap - 1] ?? 'the start';
-    const after = entries.slice(gap).find(Boolean) ?? 'the end';
-    throw new Error(`found nothing between ${before} and ${after}, expected ${item}. Is a variable not set?`);
+
+function list_parseList(text, warn) {
+    if (text.includes('@'))
+        throw new reader/* InvalidValue */.h6('found an "@". URLs with a user name or password are not supported');
+    if (text.includes('#'))
+        throw new reader/* InvalidValue */.h6('found a "#", but comments do not work inside the value. Move the comment above the input, or label nodes with name=, as in zone-a=kv01');
+    const lines = unquote(unwrapArray(text))
+        .trim()
+        .split(/\r*\n|\r/);
+    return readItems(lines.flatMap(tokenize), warn);
+}
+const IPV6_ADDRESS = /^\[[\da-f.]*:[\da-f:.]*\]/i;
+function unwrapArray(text) {
+    if (!text.startsWith('[') || IPV6_ADDRESS.test(text))
+        return text;
+    if (!text.endsWith(']'))
+        throw new reader/* InvalidValue */.h6('found an array that does not end with "]"');
+    const items = parseJsonArray(text);
+    const list = items ? items.map(formatJsonItem).join(',') : text.slice(1, -1);
+    if (/(^|[\s,])null($|[\s,])/.test(list))
+        throw new reader/* InvalidValue */.h6('found null in the array. Is a value unset?');
+    return list;
+}
+function parseJsonArray(text) {
+    try {
+        return JSON.parse(text);
+    }
+    catch {
+        return undefined;
+    }
+}
+function formatJsonItem(item) {
+    if (typeof item === 'string')
+        return item.trim() || '""';
+    if (typeof item === 'number' || item === null)
+        return `${item}`;
+    throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(JSON.stringify(item))} in the array, expected a string`);
+}
+const unquote = (text) => text.replace(/(?<=^|[\s,;=])(["'])(.*?)\1(?=$|[\s,;=])/g, (_match, _quote, content) => content.trim() || ',,');
+const GAP = Symbol('a dash without an item');
+const EMPTY_LINE = Symbol('an empty line');
+const isSeparator = (token) => token === ',' || token === ';';
+const isItem = (token) => typeof token === 'string' && !isSeparator(token);
+function tokenize(line) {
+    const words = line.match(/[,;]|[^\s,;]+/g) ?? [];
+    if (words.length === 0)
+        return [EMPTY_LINE];
+    if (words[0] !== '-' && words.includes('-'))
+        throw new reader/* InvalidValue */.h6('found a "-" between items. Ranges are not supported, so list each item');
+    return words.flatMap((word, index) => {
+        if (word !== '-')
+            return [word];
+        const next = words[index + 1];
+        return isItem(next) && next !== '-' ? [] : [GAP];
+    });
+}
+function readItems(tokens, warn) {
+    const items = [];
+    const describePlace = (index) => {
+        const [before, after] = [items.at(-1), tokens.slice(index).find(isItem)];
+        if (before && after)
+            return `between ${(0,reader/* quote */.hD)(before)} and ${(0,reader/* quote */.hD)(after)}`;
+        return before ? `after ${(0,reader/* quote */.hD)(before)}` : after ? `before ${(0,reader/* quote */.hD)(after)}` : 'in the list';
+    };
+    let previous;
+    let hasWarned = false;
+    for (const [index, token] of tokens.entries()) {
+        if (token === EMPTY_LINE) {
+            if (items.length > 0 && !hasWarned)
+                warn(`found an empty line ${describePlace(index)}. If a variable is unset, an item is missing`);
+            hasWarned = true;
+            continue;
+        }
+        if (token === GAP || (isSeparator(token) && !isItem(previous)))
+            throw new reader/* InvalidValue */.h6(`found an empty item ${describePlace(index)}. Is a variable unset?`);
+        if (isItem(token)) {
+            items.push(token);
+            hasWarned = false;
+        }
+        previous = token;
+    }
+    if (isSeparator(previous))
+        throw new reader/* InvalidValue */.h6(`found an empty item ${describePlace(tokens.length)}. Either a variable is unset, or the list has a trailing separator to remove`);
+    return items;
+}
+function list_expectAtMost(limit, items, plural) {
+    if (items.length > limit)
+        throw new reader/* InvalidValue */.h6(`found ${items.length.toLocaleString('en-US')} ${plural}, but the limit is ${limit.toLocaleString('en-US')}`);
+}
+function list_expectUnique(items) {
+    const seen = new Set();
+    for (const item of items) {
+        if (seen.has(item))
+            throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(item)} twice. List each item once`);
+        seen.add(item);
+    }
 }
 
 ;// CONCATENATED MODULE: ./src/inputs/peers.ts
 
 
-/** Names a URL as people do: `kv01:9324`, or `front/kv01` without a port if it is the usual one. */
-const addressOf = (url) => (url.host + url.pathname).replace(/\/$/, '');
-/** Reads a list such as `n1=kv01, kv02:9325, n3=https://kv03.example`. */
-function parsePeers(list, defaultPort) {
-    if (!list)
-        throw new Error(`found nothing, expected ${EXAMPLES}`);
-    // There may be a password before the @, so nothing of the list is repeated.
-    if (list.includes('@'))
-        throw new Error(`found an @, expected ${EXAMPLES}`);
-    // "n1 = kv01" is one node. In "n1= kv02", the address of n1 is missing: a variable was not set.
-    const entries = list_splitList(list.replaceAll(' = ', '='), 'a node');
-    const nodes = entries.map((entry) => parseNode(entry, defaultPort));
-    const namesAndUrls = nodes.flatMap(({ name, url }) => [name || addressOf(url), url.href]);
-    const twice = namesAndUrls.find((text, index) => namesAndUrls.indexOf(text) < index);
-    if (twice)
-        throw new Error(`found ${twice} twice, expected a name and an address of its own for each node`);
+
+function parsePeers(lists, defaultPort, warn) {
+    const itemsByList = lists.map((list) => list_parseList(list.replaceAll(' = ', '='), warn));
+    if (lists.length === 0)
+        throw new reader/* InvalidValue */.h6(`required. List every node, ${EXAMPLES}`);
+    if (itemsByList.some((items) => items.length === 0))
+        throw new reader/* InvalidValue */.h6(`found no nodes. Is a variable unset? List every node, ${EXAMPLES}`);
+    const items = itemsByList.flat();
+    list_expectAtMost(model/* MAX_NODES */.nm, items, 'nodes');
+    const nodes = items.map((item) => parseNode(item, defaultPort));
+    list_expectUnique(nodes.flatMap(({ name, url }) => [name || (0,model/* formatAddress */.M0)(url), url.href]));
     return nodes;
 }
-const EXAMPLES = 'nodes such as kv01, kv01:9324, n1=kv01 or http://kv01:9324';
-const HOST = /^(\w[\w.-]*|\[[\da-f:]+\])(:[1-9]\d*)?$/i;
+const EXAMPLES = 'such as kv01, kv01:9324, n1=kv01 or http://kv01:9324';
+const LABELED = /^([\w.:[\]-]+)=(.*)$/;
+const HOST_AND_PORT = /^(\w[\w.-]*|\[[\da-f:]+\])(:[1-9]\d*)?\/$/i;
 const BASE_URL = /^https?:\/\/[\w[][\w.:/[\]-]*$/i;
-/** Reads `host`, `host:port` or a base URL, with an optional `name=` in front. */
-function parseNode(entry, defaultPort) {
-    const [, name = '', address = entry] = /^([\w.-]+)=(.+)$/.exec(entry) ?? [];
-    const [, host, port = `:${defaultPort}`] = HOST.exec(address) ?? [];
-    // Some paste the whole address of the health report.
-    const base = host ? `http://${host}${port}` : address.replace(/(\/sqs_health)?\/?$/, '/');
-    const url = BASE_URL.test(base) ? URL.parse(base) : null;
-    // A URL turns 10.0.0.010 into 10.0.0.8.
-    if (!url || ((0,external_node_net_.isIPv4)(url.hostname) && !address.includes(url.hostname)))
-        throw new Error(`found "${entry}", expected ${EXAMPLES}`);
+function parseNode(item, defaultPort) {
+    const [, name = '', address = item] = LABELED.exec(item) ?? [];
+    if (!address)
+        throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(item)} without an address. Is a variable unset?`);
+    const base = address.replace(/(\/sqs_health)?\/?$/, '/');
+    const [, host, port = `:${defaultPort}`] = HOST_AND_PORT.exec(base) ?? [];
+    const href = host ? `http://${host}${port}/` : base;
+    const url = BASE_URL.test(href) ? URL.parse(href) : null;
+    if (!url)
+        throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(item)}, expected a node ${EXAMPLES}`);
+    if (/^(\d+\.){3}\d+$/.test(url.hostname) && !address.includes(url.hostname))
+        throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(item)}, which would be read as ${url.hostname}. Use a host name, or four decimal numbers without leading zeros`);
     return { name, url, isListed: true };
 }
 
-// EXTERNAL MODULE: ./src/inputs/reader.ts
-var inputs_reader = __nccwpck_require__(9066);
-;// CONCATENATED MODULE: ./src/inputs/inputs.ts
+;// CONCATENATED MODULE: ./src/inputs/ports.ts
 
 
-
-/** Reads the inputs of the gate. Throws an InputError if one is wrong. */
-function readInputs(reader = new InputReader()) {
-    const inputs = {
-        ...readClusterInputs(reader),
-        queues: reader.readOptional('queues', '', parseQueues),
-    };
-    reader.throwProblems();
-    return inputs;
-}
-/** Reads the inputs that gate and canary share. Throws nothing, because the canary has others to read. */
-function readClusterInputs(reader) {
-    const defaultPort = reader.readOptional('default-port', '9324', parsePort);
-    return {
-        peers: reader.read('peers', (text) => parsePeers(text, defaultPort)) ?? [],
-        defaultPort,
-        raft: reader.readOptional('raft-port', '', parseRaftPort),
-        capability: reader.readOptional('capability', 'htfifo', parseWord),
-        timeoutMs: reader.readOptional('timeout', '3s', parseTimeout),
-        waitMs: reader.readOptional('wait', '0s', parseDuration),
-    };
-}
-const parseWord = (text) => (0,inputs_reader/* expectMatch */.rV)(text, /^[\w.-]+$/, 'one word');
-/** Reads the name of a partitioned queue. Like that of each FIFO queue, it ends in `.fifo`. */
-const parseQueue = (text) => (0,inputs_reader/* expectMatch */.rV)(text, /^[\w-]+\.fifo$/, 'the name of a FIFO queue, such as orders.fifo');
-function parseQueues(text) {
-    if (!text)
-        return [];
-    const queues = splitList(text, 'a queue').map(parseQueue);
-    const twice = queues.find((name, index) => queues.indexOf(name) < index);
-    if (twice)
-        throw new Error(`found ${twice} twice, expected each queue once`);
-    return queues;
-}
+const DEFAULT_RAFT = { mode: 'best-effort', ports: [50_051] };
 function parsePort(text, alternative = '') {
     const port = Number(text);
     if (Number.isInteger(port) && port > 0 && port < 65_536)
         return port;
-    throw new Error(`found "${text}", expected a port from 1 to 65535${alternative}`);
+    throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(text)}, expected a port from 1 to 65535${alternative}`);
 }
-function parseRaftPort(text) {
-    if (!text)
-        return { mode: 'best-effort', ports: [50_051] };
-    if (text === 'none')
-        return { mode: 'off', ports: [] };
-    const ports = text.split(',').map((port) => parsePort(port, ', or none'));
-    return { mode: 'strict', ports };
+function parseRaftPorts(values, warn) {
+    const lists = values.map((value) => list_parseList(value, warn));
+    const lastNone = lists.findLastIndex((list) => /^none$/i.test(list.join()));
+    const items = lists.slice(lastNone + 1).flat();
+    if (items.length === 0)
+        return lastNone < 0 ? DEFAULT_RAFT : { mode: 'off', ports: [] };
+    const ports = items.map((item) => parsePort(item, ', or none by itself'));
+    return { mode: 'strict', ports: [...new Set(ports)] };
 }
-const TIME = 'a time such as 500ms, 3s or 10m';
-function parseDuration(text) {
-    (0,inputs_reader/* expectMatch */.rV)(text, /^\d{1,6}(ms|s|m)$/, TIME);
-    const unitMs = text.endsWith('ms') ? 1 : text.endsWith('s') ? 1_000 : 60_000;
-    return Math.min(Number.parseInt(text, 10) * unitMs, 2 ** 31 - 1); // No timer takes more.
+
+;// CONCATENATED MODULE: ./src/inputs/queues.ts
+
+
+
+const MAX_NAME_LENGTH = 80;
+function queues_parseQueues(lists, warn) {
+    const names = lists.flatMap((list) => {
+        const names = parseList(list, warn).map((item) => parseQueueName(lastPathSegment(item)));
+        expectUnique(names);
+        return names;
+    });
+    const unique = [...new Set(names)];
+    expectAtMost(MAX_QUEUES, unique, 'queues');
+    return unique;
 }
-/** A timeout of 0 would always be over. */
-const parseTimeout = (text) => parseDuration((0,inputs_reader/* expectMatch */.rV)(text, /[1-9]/, TIME));
+function parseQueueName(name) {
+    (0,reader/* expectMatch */.rV)(name, /^[\w-]+\.fifo$/, 'the name of a FIFO queue, such as orders.fifo');
+    if (name.length <= MAX_NAME_LENGTH)
+        return name;
+    throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(name)}, which has ${name.length} characters. elastickv allows at most ${MAX_NAME_LENGTH}`);
+}
+const lastPathSegment = (item) => /^https?:\/\/.+\/([^/]+)\/?$/i.exec(item)?.[1] ?? item;
+
+;// CONCATENATED MODULE: ./src/inputs/inputs.ts
+
+
+
+
+
+const DEFAULTS = {
+    timeout: '3s',
+    wait: '0s',
+    region: 'us-east-1',
+    'default-port': '9324',
+    capability: 'htfifo',
+};
+function readInputs(reader) {
+    const inputs = {
+        ...readSharedInputs(reader),
+        queues: reader.readAll('queues', [], parseQueues),
+        credentials: readCredentials(reader),
+    };
+    reader.throwErrors();
+    return inputs;
+}
+function readSharedInputs(reader) {
+    const read = (name, parse) => reader.read(name, DEFAULTS[name], parse);
+    const defaultPort = read('default-port', parsePort);
+    return {
+        peers: reader.readAll('peers', [], (lists, warn) => parsePeers(lists, defaultPort, warn)),
+        defaultPort,
+        raft: reader.readAll('raft-port', DEFAULT_RAFT, parseRaftPorts),
+        capability: read('capability', parseWord),
+        timeoutMs: read('timeout', parseTimeout),
+        waitMs: read('wait', parseDuration),
+        region: read('region', parseWord),
+        warnings: reader.warnings,
+    };
+}
+const parseWord = (text) => (0,reader/* expectMatch */.rV)(text, /^[\w.-]+$/, 'a single word');
+function readCredentials(reader) {
+    const [id, secret] = ['access-key-id', 'secret-access-key'];
+    const accessKeyId = reader.read(id, '', String);
+    const secretAccessKey = reader.read(secret, '', String);
+    if (!accessKeyId && !secretAccessKey)
+        return undefined;
+    const [missing, given] = accessKeyId ? [secret, id] : [id, secret];
+    if (!accessKeyId || !secretAccessKey)
+        reader.reject(missing, `empty, but ${reader.source.labelOf(given)} is set. Set both or neither. Is a secret unset?`);
+    else if (/[^!-~]/.test(accessKeyId))
+        reader.reject(id, 'found whitespace or a non-ASCII character, expected an access key ID');
+    return { accessKeyId, secretAccessKey };
+}
 
 ;// CONCATENATED MODULE: ./src/canary/inputs.ts
 
 
 
-/** Reads the inputs of the canary. Throws an error with a line for each that is wrong. */
-function readCanaryInputs(reader = new inputs_reader/* InputReader */.i_()) {
+function readCanaryInputs(reader) {
+    const accessKeyId = reader.read('access-key-id', '', String);
+    const secretAccessKey = reader.read('secret-access-key', '', String);
     const inputs = {
-        ...readClusterInputs(reader),
-        queues: [], // The canary always creates a queue, so all nodes have to be ready.
-        queue: reader.readOptional('queue', 'htfifo-canary.fifo', parseQueue),
-        partitions: reader.readOptional('partitions', '4', parsePartitions),
-        region: reader.readOptional('region', 'us-east-1', parseWord),
-        accessKeyId: reader.readOptional('access-key-id', '', parseSecret),
-        secretAccessKey: reader.readOptional('secret-access-key', '', parseSecret),
+        ...readSharedInputs(reader),
+        queues: [],
+        queue: reader.read('queue', 'htfifo-canary.fifo', parseQueueName),
+        partitions: reader.read('partitions', '4', parsePartitions),
+        credentials: accessKeyId && secretAccessKey ? { accessKeyId, secretAccessKey } : undefined,
     };
-    reader.throwProblems();
+    reader.throwErrors();
     return inputs;
 }
-const parsePartitions = (text) => Number((0,inputs_reader/* expectMatch */.rV)(text, /^(2|4|8|16|32)$/, '2, 4, 8, 16 or 32'));
-function parseSecret(text) {
-    if (text)
-        (0,core/* setSecret */.Pq)(text);
-    // Nodes without a credentials file ignore the signature, but the SDK insists on signing.
-    return text || 'none';
-}
+const parsePartitions = (text) => Number((0,reader/* expectMatch */.rV)(text, /^(2|4|8|16|32)$/, '2, 4, 8, 16 or 32'));
 
 
 /***/ }),
@@ -26125,13 +26265,17 @@ function parseSecret(text) {
 /***/ ((module, __unused_webpack___webpack_exports__, __nccwpck_require__) => {
 
 __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4074);
-/* harmony import */ var _probe_http_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7198);
-/* harmony import */ var _report_log_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(6472);
-/* harmony import */ var _report_report_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1407);
-/* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5725);
-/* harmony import */ var _report_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7132);
-/* harmony import */ var _steps_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4966);
+/* harmony import */ var _inputs_action_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4371);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7750);
+/* harmony import */ var _probe_http_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7440);
+/* harmony import */ var _report_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(301);
+/* harmony import */ var _report_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8991);
+/* harmony import */ var _report_report_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(8850);
+/* harmony import */ var _report_reporter_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4178);
+/* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(922);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(4137);
+/* harmony import */ var _report_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(451);
+/* harmony import */ var _steps_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(9223);
 
 
 
@@ -26139,33 +26283,47 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 
 
 
-// Nothing is proven until every step has succeeded, however this process ends.
+
+
+
+
 process.exitCode = 1;
+const invocation = (0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .invokedAsAction */ .p)();
+const reporter = new _report_reporter_js__WEBPACK_IMPORTED_MODULE_5__/* .Reporter */ .a(invocation);
 try {
-    (0,_report_log_js__WEBPACK_IMPORTED_MODULE_6__/* .setOutput */ .uH)('proven', false);
-    const inputs = (0,_inputs_js__WEBPACK_IMPORTED_MODULE_3__/* .readCanaryInputs */ .k)();
+    reporter.maskInput('access-key-id');
+    reporter.maskInput('secret-access-key');
+    reporter.setOutput('proven', false);
+    const inputs = (0,_inputs_js__WEBPACK_IMPORTED_MODULE_6__/* .readCanaryInputs */ .k)((0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .createActionReader */ .Q)());
+    reporter.warn(inputs.warnings);
+    const context = { ...(0,_report_context_js__WEBPACK_IMPORTED_MODULE_10__/* .readContext */ .yI)(inputs, invocation), inputs };
     const leaderDeadline = performance.now() + inputs.waitMs;
-    // Like the calls of the canary itself, this uses no proxy.
-    const gate = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_0__/* .pollCluster */ .C)(inputs, _probe_http_js__WEBPACK_IMPORTED_MODULE_1__/* .sendDirectly */ .vh, (0,_report_report_js__WEBPACK_IMPORTED_MODULE_2__/* .startProgress */ .ot)(inputs));
+    const progress = (0,_report_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .trackProgress */ .Z)(context, reporter.log);
+    const network = { connect: _probe_http_js__WEBPACK_IMPORTED_MODULE_2__/* .connectDirectly */ .F9, trace: reporter.trace };
+    const gate = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_1__/* .pollCluster */ .C)(inputs, network, progress.onPoll);
+    const timeline = progress.timeline();
     if (gate.outcome === 'passed') {
-        // From here on, a cancelled run has to delete the queue before it ends.
-        const end = new AbortController();
-        const cancel = () => end.abort();
+        const controller = new AbortController();
+        const cancel = () => controller.abort();
         process.on('SIGINT', cancel).on('SIGTERM', cancel);
-        // An election takes 3 s, and GitHub's runner kills a cancelled step after 10 s.
-        const limits = { leaderDeadline, deletionMs: 5_000 };
-        const outcome = await (0,_steps_js__WEBPACK_IMPORTED_MODULE_5__/* .runSteps */ .r)(gate, inputs, limits, end.signal);
-        (0,_report_js__WEBPACK_IMPORTED_MODULE_4__/* .reportOutcome */ .Rq)(outcome, gate, inputs);
-        if ((0,_report_js__WEBPACK_IMPORTED_MODULE_4__/* .isProven */ .nn)(outcome)) {
-            (0,_report_log_js__WEBPACK_IMPORTED_MODULE_6__/* .setOutput */ .uH)('proven', true);
+        reporter.log.write((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toLogEntry */ .UI)((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toGateRow */ .DT)(gate, inputs)));
+        const result = await (0,_steps_js__WEBPACK_IMPORTED_MODULE_9__/* .runSteps */ .r)(gate.nodes, inputs, {
+            leaderDeadline,
+            deletionRetryMs: 5_000,
+            signal: controller.signal,
+            onStep: (step) => reporter.log.write((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toLogEntry */ .UI)((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toStepRow */ .CR)(step, gate, inputs))),
+        });
+        reporter.publish((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .describeResult */ .dy)(result, gate, context, timeline));
+        if ((0,_model_js__WEBPACK_IMPORTED_MODULE_7__/* .isProven */ .n)(result)) {
+            reporter.setOutput('proven', true);
             process.exitCode = 0;
         }
     }
     else
-        (0,_report_report_js__WEBPACK_IMPORTED_MODULE_2__/* .reportVerdict */ .Ki)(gate, inputs);
+        reporter.publish((0,_report_report_js__WEBPACK_IMPORTED_MODULE_4__/* .describeVerdict */ .XZ)(gate, context, timeline));
 }
 catch (error) {
-    (0,_report_report_js__WEBPACK_IMPORTED_MODULE_2__/* .reportProblems */ .Tw)(error);
+    reporter.publishError(error);
 }
 
 __webpack_async_result__();
@@ -26173,215 +26331,46 @@ __webpack_async_result__();
 
 /***/ }),
 
-/***/ 7132:
+/***/ 4137:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   IL: () => (/* binding */ toRow),
-/* harmony export */   Rq: () => (/* binding */ reportOutcome),
-/* harmony export */   nn: () => (/* binding */ isProven)
+/* harmony export */   n: () => (/* binding */ isProven),
+/* harmony export */   z: () => (/* binding */ StepError)
 /* harmony export */ });
-/* unused harmony export describeRest */
-/* harmony import */ var _report_report_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1407);
-/* harmony import */ var _report_summary_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7994);
-/* harmony import */ var _report_text_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5655);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5670);
-
-
-
-
-/** The cluster is proven if no step failed. */
+class StepError extends Error {
+    failure;
+    constructor(failure) {
+        super(failure.evidence);
+        this.failure = failure;
+    }
+}
 const isProven = ({ steps }) => steps.every(({ failure }) => !failure);
-/** What people read of a step in the log and in the table. */
-const toRow = ({ name, result, failure }) => [
-    `${failure ? '❌' : '✅'} ${name.charAt(0).toUpperCase()}${name.slice(1)}`,
-    result,
-];
-/** Shows people whether the cluster is proven, and on what that rests, or else what to do. */
-function reportOutcome(outcome, gate, inputs) {
-    const table = (0,_report_text_js__WEBPACK_IMPORTED_MODULE_3__/* .toTable */ .MR)(['Step', 'Result'], outcome.steps.map(toRow));
-    if (isProven(outcome)) {
-        const headline = 'Proven: this cluster serves partitioned FIFO queues';
-        (0,_report_summary_js__WEBPACK_IMPORTED_MODULE_1__/* .showResult */ .L)({ mark: '✅', headline, note: describeConditions(gate, inputs), table });
-    }
-    else {
-        const headline = 'Not proven: this cluster may not serve partitioned FIFO queues';
-        (0,_report_summary_js__WEBPACK_IMPORTED_MODULE_1__/* .showResult */ .L)({ mark: '❌', headline, advice: advise(outcome, inputs), table });
-    }
-}
-/** Says what has to be true for the queues of the user to work, too. */
-function describeConditions({ discovery }, { queue }) {
-    const sameMap = `If your nodes have the \`--sqsFifoPartitionMap\` flag, this holds for your own queues as long as the flag is the same on every node, and puts them on the same Raft groups as ${(0,_report_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(queue)}.`;
-    const wholeList = 'Only the nodes in `peers` were asked: make sure that it lists the whole cluster.';
-    return discovery !== 'members' ? `${sameMap} ${wholeList}` : sameMap;
-}
-/** Says what to do about the first step that failed, and what is left in the cluster. */
-function advise({ steps, queueIs }, inputs) {
-    const rest = describeRest(queueIs, inputs.queue);
-    // If the deletion fails as well, it probably has the same cause. Otherwise, the next run says more.
-    const failed = steps.find(({ failure }) => failure);
-    if (!failed?.failure)
-        return rest;
-    const explanation = (0,_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .explainFailure */ .S)(failed.name, failed.failure, inputs);
-    return `${explanation}\n\n${rest} ${(0,_report_report_js__WEBPACK_IMPORTED_MODULE_0__/* .describeRetry */ .eV)()}`.trim();
-}
-/** Says whether anything is left in the cluster. */
-function describeRest(queueIs, queue) {
-    switch (queueIs) {
-        case 'not created':
-            return 'The canary has not created a queue.';
-        case 'deleted':
-            return 'The canary has left no queue behind.';
-        case 'perhaps there':
-            return `The canary may have left its queue ${(0,_report_text_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(queue)} behind. The next run deletes it first.`;
-    }
-}
 
 
 /***/ }),
 
-/***/ 4966:
+/***/ 872:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  r: () => (/* binding */ runSteps)
-});
-
-// EXTERNAL MODULE: external "node:timers/promises"
-var promises_ = __nccwpck_require__(8500);
-// EXTERNAL MODULE: ./src/report/headline.ts
-var headline = __nccwpck_require__(4512);
-// EXTERNAL MODULE: ./src/report/log.ts
-var log = __nccwpck_require__(6472);
-// EXTERNAL MODULE: ./src/canary/advice.ts
-var advice = __nccwpck_require__(5670);
-// EXTERNAL MODULE: ./src/report/text.ts
-var report_text = __nccwpck_require__(5655);
-// EXTERNAL MODULE: ./node_modules/@aws-sdk/client-sqs/dist-cjs/index.js
-var dist_cjs = __nccwpck_require__(8868);
-// EXTERNAL MODULE: ./src/probe/errors.ts
-var errors = __nccwpck_require__(835);
-// EXTERNAL MODULE: ./src/canary/failures.ts
-var failures = __nccwpck_require__(3065);
-;// CONCATENATED MODULE: ./src/canary/client.ts
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   LJ: () => (/* binding */ findQueue),
+/* harmony export */   RY: () => (/* binding */ createMessages),
+/* harmony export */   bU: () => (/* binding */ sendMessages),
+/* harmony export */   ki: () => (/* binding */ receiveMessages),
+/* harmony export */   qT: () => (/* binding */ waitForLeader),
+/* harmony export */   y0: () => (/* binding */ createQueue)
+/* harmony export */ });
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8500);
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7975);
+/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__nccwpck_require__.n(node_util__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var _cleanup_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(708);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4137);
 
 
 
 
-/**
- * Prepares the calls to the canary's queue through a node, but sends nothing yet. Each call is made once. It
- * throws a `StepError` if the node refuses it, if there is no answer in time, or as soon as the signal comes.
- */
-function createClient(node, inputs, signal) {
-    const { queue, region, accessKeyId, secretAccessKey, timeoutMs } = inputs;
-    const sqs = new dist_cjs/* SQS */.Qy({
-        endpoint: node.url.href,
-        region,
-        credentials: { accessKeyId, secretAccessKey },
-        maxAttempts: 1, // A second attempt would hide a fault.
-        // Without these two, the runner's own settings for AWS would count.
-        useDualstackEndpoint: false,
-        useFipsEndpoint: false,
-    });
-    // This wraps each call of the SDK, to limit its time, and to find out why it failed.
-    sqs.middlewareStack.add((send, { commandName = '' }) => async (input) => {
-        const call = commandName.replace('Command', ''); // The SDK says CreateQueueCommand, for example.
-        const limitMs = timeoutMs + (EXTRA_MS[call] ?? 0);
-        if (signal?.aborted)
-            throw new failures/* StepError */.zg({ cause: 'cancelled', evidence: '' });
-        try {
-            const limit = (0,promises_.setTimeout)(limitMs, undefined, { signal, ref: false }).then(() => {
-                throw new failures/* StepError */.zg({ cause: 'late', node, call, evidence: `${limitMs / 1_000} s` });
-            });
-            return await Promise.race([send(input), limit]);
-        }
-        catch (error) {
-            sqs.destroy(); // Ends a call that is still under way. Later calls open a new connection.
-            if (signal?.aborted)
-                throw new failures/* StepError */.zg({ cause: 'cancelled', call, evidence: '' });
-            throw error instanceof failures/* StepError */.zg ? error : new failures/* StepError */.zg(findFailure(error, call, node));
-        }
-    });
-    return { node, sqs, name: queue, url: new URL(queue, node.url).href };
-}
-/** Some calls have more time than the others. */
-const EXTRA_MS = {
-    CreateQueue: 3_000, // Before elastickv creates a queue, it asks all of its nodes, and gives them 3 s.
-    ReceiveMessage: 1_000, // The canary lets it wait for messages, for 1 s at most.
-};
-/** Finds out why a call failed: elastickv refused it, or nothing came back that the SDK understands. */
-function findFailure(error, call, node) {
-    if (error instanceof dist_cjs/* SQSServiceException */.u9) {
-        const { message } = error;
-        return { cause: (0,failures/* findCause */.lO)(call, message), node, call, evidence: message.slice(0, 300) };
-    }
-    // With a status, somebody else answered, such as a load balancer. Without one, the connection failed.
-    const { $metadata } = error;
-    const status = $metadata?.httpStatusCode;
-    const evidence = status ? `HTTP ${status}` : ((0,errors/* classifyError */.f)(error).evidence ?? '');
-    return { cause: 'unanswered', node, call, evidence };
-}
-
-;// CONCATENATED MODULE: ./src/canary/cleanup.ts
-
-
-
-
-/** Marks the queues that a canary made. No other queue is ever touched. */
-const CANARY_TAG = 'htfifo-canary';
-/** Deletes the canary's queue through all nodes at once, and again until the cluster no longer lists it. */
-async function deleteQueue(nodes, inputs, limitMs) {
-    const endsAt = performance.now() + limitMs;
-    // There is no signal: a cancelled run deletes its queue, too. GitHub's runner gives it 10 s for that, so each
-    // call has a limit of its own, whatever the input `timeout` says.
-    const clients = nodes.map((node) => createClient(node, { ...inputs, timeoutMs: 3_000 }));
-    for (;;) {
-        const results = await Promise.allSettled(clients.map(deleteIfListed));
-        const wereListed = results.flatMap((result) => result.status === 'fulfilled' ? [result.value] : []);
-        const errors = results.flatMap((result) => result.status === 'rejected' ? [result.reason] : []);
-        // Done if a node answers, and none lists the queue. A node that does not answer is ignored.
-        const failedDeletion = errors.find(({ failure }) => failure.call !== 'ListQueues');
-        if (!failedDeletion && wereListed.length > 0 && !wereListed.includes(true))
-            return `the cluster does not list ${(0,report_text/* quote */.hD)(inputs.queue)}`;
-        if (performance.now() >= endsAt) {
-            const evidence = 'the queue was still there';
-            throw (failedDeletion ??
-                errors[0] ??
-                new failures/* StepError */.zg({ cause: 'other', call: 'DeleteQueue', evidence }));
-        }
-        await (0,promises_.setTimeout)(50);
-    }
-}
-/** Deletes the queue if a node lists it and a canary made it. Returns whether it was listed. */
-async function deleteIfListed({ node, sqs, name, url }) {
-    const { QueueUrls = [] } = await sqs.listQueues({ QueueNamePrefix: name });
-    // No other queue begins with this name, because nothing may follow .fifo.
-    if (QueueUrls.length === 0)
-        return false;
-    const { Tags = {} } = await sqs.listQueueTags({ QueueUrl: url });
-    if (!(CANARY_TAG in Tags))
-        throw new failures/* StepError */.zg({ cause: 'foreign-queue', node, evidence: name });
-    await sqs.deleteQueue({ QueueUrl: url });
-    return true; // Only the next list shows whether it is gone.
-}
-
-// EXTERNAL MODULE: external "node:util"
-var external_node_util_ = __nccwpck_require__(7975);
-// EXTERNAL MODULE: ./src/report/names.ts
-var names = __nccwpck_require__(2822);
-;// CONCATENATED MODULE: ./src/canary/operations.ts
-
-
-
-
-
-
-/**
- * Waits for a leader until the given time at most, which has passed already if the input `wait` is not set. Right after
- * an upgrade, a cluster may have none.
- */
 async function waitForLeader({ sqs }, endsAt) {
     while (performance.now() < endsAt) {
         try {
@@ -26389,48 +26378,40 @@ async function waitForLeader({ sqs }, endsAt) {
             return;
         }
         catch (error) {
-            // Any other failure shows in the next step.
-            if (!(error instanceof failures/* StepError */.zg) || error.failure.cause !== 'no-leader')
+            if (!(error instanceof _model_js__WEBPACK_IMPORTED_MODULE_3__/* .StepError */ .z) || error.failure.code !== 'no-leader')
                 return;
         }
-        await (0,promises_.setTimeout)(100);
+        await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(100);
     }
 }
-/** Creates the queue through a node. Like each step, it returns what people read of it. */
-async function createQueue(client, partitions) {
+async function createQueue({ sqs, name }, partitions) {
     const Attributes = {
         FifoQueue: 'true',
-        PartitionCount: `${partitions}`, // Only elastickv has it, and the SDK's types do not.
+        PartitionCount: `${partitions}`,
         FifoThroughputLimit: 'perMessageGroupId',
         DeduplicationScope: 'messageGroup',
         ContentBasedDeduplication: 'true',
     };
-    await client.sqs.createQueue({
-        QueueName: client.name,
-        Attributes,
-        tags: { [CANARY_TAG]: 'true' },
-    });
-    return `${(0,report_text/* quote */.hD)(client.name)} with ${partitions} partitions, through ${(0,names/* nameNode */.et)(client.node)}`;
+    await sqs.createQueue({ QueueName: name, Attributes, tags: { [_cleanup_js__WEBPACK_IMPORTED_MODULE_2__/* .CANARY_TAG */ .e]: 'true' } });
 }
-/** Expects the queue to answer through every node, with all of its partitions. */
 async function findQueue(clients, partitions) {
     for (const { node, sqs, url } of clients) {
         const call = 'GetQueueAttributes';
         const { Attributes } = await sqs.getQueueAttributes({ QueueUrl: url, AttributeNames: ['All'] });
         const { PartitionCount: count = 'none' } = Attributes ?? {};
         if (count !== `${partitions}`)
-            throw new failures/* StepError */.zg({ cause: 'disturbed', node, call, evidence: `PartitionCount: ${count}` });
+            throw new _model_js__WEBPACK_IMPORTED_MODULE_3__/* .StepError */ .z({
+                code: 'queue-changed',
+                node,
+                call,
+                evidence: `PartitionCount: ${count}`,
+            });
     }
-    return clients.map(({ node }) => (0,names/* nameNode */.et)(node)).join(', ');
 }
-/** Names three messages for each partition: A1, A2, A3, B1 and so on. The letter is the message group. */
-function nameMessages(partitions) {
-    // elastickv puts groups whose letters follow each other into different partitions.
-    const letters = Array.from({ length: partitions }, (_, index) => String.fromCharCode(65 + index));
-    // A single message in each group may get through a cluster that loses others.
-    return letters.flatMap((letter) => [`${letter}1`, `${letter}2`, `${letter}3`]);
+function createMessages(partitions) {
+    const groups = Array.from({ length: partitions }, (_, index) => String.fromCharCode(65 + index));
+    return groups.flatMap((group) => [`${group}1`, `${group}2`, `${group}3`]);
 }
-/** Sends each message twice, and each time through the next node. The queue has to drop the second one. */
 async function sendMessages(clients, messages) {
     const twice = messages.flatMap((message) => [message, message]);
     for (const [index, message] of twice.entries()) {
@@ -26441,110 +26422,265 @@ async function sendMessages(clients, messages) {
             MessageGroupId: message.charAt(0),
         });
     }
-    return `${messages.length} messages, each twice, through one node after the other`;
 }
-/** Receives through one node after the other until none has a message left, and expects what was sent. */
 async function receiveMessages(clients, messages) {
     const received = [];
-    let emptyAnswers = 0;
-    // A broken cluster may deliver a message again and again.
+    let emptyResponses = 0;
     const limit = 2 * messages.length;
-    for (let turn = 0; emptyAnswers < clients.length && received.length <= limit; turn++) {
+    for (let turn = 0; emptyResponses < clients.length && received.length <= limit; turn++) {
         const { sqs, url } = clients[turn % clients.length];
         const { Messages = [] } = await sqs.receiveMessage({
             QueueUrl: url,
             MaxNumberOfMessages: 10,
-            // With time to wait, a slow node gets to look at all partitions.
             WaitTimeSeconds: received.length < messages.length ? 1 : 0,
         });
         for (const { Body = '', ReceiptHandle } of Messages) {
             received.push(Body);
             await sqs.deleteMessage({ QueueUrl: url, ReceiptHandle });
         }
-        emptyAnswers = Messages.length > 0 ? 0 : emptyAnswers + 1;
+        emptyResponses = Messages.length > 0 ? 0 : emptyResponses + 1;
     }
-    // Only the messages of a group have an order.
-    const inGroups = received.toSorted((a, b) => a.charCodeAt(0) - b.charCodeAt(0));
-    if (!(0,external_node_util_.isDeepStrictEqual)(inGroups, messages)) {
-        const evidence = `sent ${messages.join()}, received ${inGroups.join()}`;
-        throw new failures/* StepError */.zg({ cause: 'wrong-messages', evidence });
+    const byGroup = received.toSorted((a, b) => a.charCodeAt(0) - b.charCodeAt(0));
+    if (!(0,node_util__WEBPACK_IMPORTED_MODULE_1__.isDeepStrictEqual)(byGroup, messages)) {
+        const evidence = `sent ${messages.join()}, received ${byGroup.join()}`;
+        throw new _model_js__WEBPACK_IMPORTED_MODULE_3__/* .StepError */ .z({ code: 'wrong-messages', evidence });
     }
-    return `${messages.length} messages, through one node after the other`;
 }
 
-// EXTERNAL MODULE: ./src/canary/report.ts
-var report = __nccwpck_require__(7132);
-;// CONCATENATED MODULE: ./src/canary/steps.ts
+
+/***/ }),
+
+/***/ 451:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  dy: () => (/* binding */ describeResult),
+  DT: () => (/* binding */ toGateRow),
+  UI: () => (/* binding */ toLogEntry),
+  CR: () => (/* binding */ toStepRow)
+});
+
+// EXTERNAL MODULE: ./src/report/cluster-messages.ts
+var cluster_messages = __nccwpck_require__(3501);
+// EXTERNAL MODULE: ./src/report/headline.ts
+var headline = __nccwpck_require__(4512);
+// EXTERNAL MODULE: ./src/report/names.ts
+var names = __nccwpck_require__(2822);
+// EXTERNAL MODULE: ./src/report/report.ts
+var report = __nccwpck_require__(8850);
+// EXTERNAL MODULE: ./src/report/summary.ts
+var summary = __nccwpck_require__(7994);
+// EXTERNAL MODULE: ./src/report/text.ts
+var report_text = __nccwpck_require__(5655);
+// EXTERNAL MODULE: ./src/report/context.ts
+var report_context = __nccwpck_require__(301);
+// EXTERNAL MODULE: ./src/report/remediations.ts
+var remediations = __nccwpck_require__(6470);
+;// CONCATENATED MODULE: ./src/canary/messages.ts
 
 
 
 
-
-
-
-
-
-/**
- * Takes one step after the other until one fails. After the attempt to create the queue, whatever happens,
- * the queue is deleted.
- */
-async function runSteps(gate, inputs, { leaderDeadline, deletionMs }, signal) {
-    const steps = [];
-    function show(step) {
-        steps.push(step);
-        (0,log/* log */.Rm)((0,report/* toRow */.IL)(step).join(': '));
+function describeFailure(failure, { queue }) {
+    const node = failure.node ? (0,names/* nameNode */.et)(failure.node) : 'The canary';
+    const call = (0,report_text/* code */.aY)(failure.call ?? '');
+    const evidence = (0,report_text/* code */.aY)(failure.evidence ?? '', failure.code === 'wrong-messages' ? 800 : 300);
+    switch (failure.code) {
+        case 'canceled':
+            return 'The run was canceled';
+        case 'wrong-messages':
+            return `Messages were lost, duplicated or reordered: ${evidence}`;
+        case 'foreign-queue':
+            return `${node} has a queue ${(0,report_text/* code */.aY)(queue)} that no canary created`;
+        case 'timeout':
+            return `${node} did not answer ${call} within ${failure.evidence}`;
+        default:
+            return failure.call
+                ? `${call} failed${failure.node ? ` on ${node}` : ''}: ${evidence}`
+                : `${node} failed: ${evidence}`;
     }
-    /** Takes a step, whose name reads well after "Could not". Returns why it failed, if it did. */
-    async function take(name, work) {
-        try {
-            show({ name, result: await work() });
-            return;
-        }
-        catch (error) {
-            const failure = toFailure(error);
-            show({ name, result: (0,advice/* describeFailure */.I)(failure, inputs), failure });
-            return failure;
-        }
-    }
-    const { nodes } = gate;
-    const { partitions } = inputs;
-    const clients = nodes.map((node) => createClient(node, inputs, signal));
-    const [first] = clients;
-    const messages = nameMessages(partitions);
-    show({ name: 'check the nodes', result: (0,headline/* writeHeadline */.m)(gate, inputs.capability) });
-    await waitForLeader(first, leaderDeadline);
-    const cleanupFailure = await take('clean up after earlier runs', () => deleteQueue(nodes, inputs, deletionMs));
-    if (cleanupFailure)
-        return { steps, queueIs: 'not created' };
-    const trials = [
-        ['create the queue', () => createQueue(first, partitions)],
-        ['find the queue through every node', () => findQueue(clients, partitions)],
-        ['send messages', () => sendMessages(clients, messages)],
-        ['receive each message once and in order', () => receiveMessages(clients, messages)],
+}
+const createRunbook = (context) => (0,report_context/* runbook */.l7)(context, 'elastickv-refuses-to-create-the-queue');
+const checkPartitionMap = (context) => `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${(0,report_context/* runbook */.l7)(context, 'a-queue-loses-or-repeats-messages')}`;
+const REMEDIATIONS = {
+    'no-leader': (context) => `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${createRunbook(context)}`,
+    'leader-not-mapped': (context) => `This node can't forward requests to the leader, so keep your services off it for now. The canary needs \`--raftSqsMap\` on every node, listing every node. Check whether that flag is missing or lacks the leader, and change it on one node at a time. ${createRunbook(context)}`,
+    'peer-not-ready': (context) => `A node in elastickv's \`--raftSqsMap\` flag is down, removed or too old. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${createRunbook(context)}`,
+    'queue-not-mapped': (context) => `Check whether \`--sqsFifoPartitionMap\` has an entry for ${(0,report_text/* code */.aY)(context.inputs.queue)} on every node. If it does, set the \`partitions\` input (now ${context.inputs.partitions}) to the number after its colon. If not, add the entry on one node at a time. ${createRunbook(context)}`,
+    'too-old': (context) => `The leader is too old, even though it advertises the capability. ${(0,remediations/* adviseUpgrade */.pt)(context)}`,
+    unauthorized: ({ inputs }) => inputs.credentials
+        ? 'elastickv rejected the credentials. Compare `access-key-id` and `secret-access-key` with its `--sqsCredentialsFile`. A reverse proxy must preserve the Host and Authorization headers.'
+        : 'Credentials are required. Store a key from the `--sqsCredentialsFile` of the nodes in two secrets, and pass them as `access-key-id` and `secret-access-key`.',
+    'wrong-region': () => 'Set the `region` input to the value of the `--sqsRegion` flag on the nodes.',
+    'queue-changed': () => 'Another canary may have used the queue at the same time. Add `concurrency: htfifo-canary` to the job so that runs take turns. If no other canary was running, check whether `peers` mixes two clusters.',
+    'receive-error': checkPartitionMap,
+    'wrong-messages': checkPartitionMap,
+    'foreign-queue': () => 'The canary did not touch it. Set the `queue` input to an unused name, such as `htfifo-canary-2.fifo`.',
+    timeout: (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${(0,remediations/* longerTimeout */.JP)(context)}. ${(0,report_context/* runbook */.l7)(context, 'a-node-is-down')}`,
+    'request-failed': (context) => `Check whether elastickv is running there, and read its log. A reverse proxy in front of it must allow \`POST /\`. ${(0,report_context/* runbook */.l7)(context, 'a-node-is-down')}`,
+    canceled: () => 'Rerun this job if you still need the result.',
+    other: () => "Rerun this job. If it fails again, read the leader's elastickv log.",
+};
+
+// EXTERNAL MODULE: ./src/canary/model.ts
+var model = __nccwpck_require__(4137);
+// EXTERNAL MODULE: ./src/canary/operations.ts
+var operations = __nccwpck_require__(872);
+;// CONCATENATED MODULE: ./src/canary/report.ts
+
+
+
+
+
+
+
+
+
+const STEP_TITLES = {
+    cleanup: 'clean up after earlier runs',
+    create: 'create the queue',
+    find: 'find the queue on every node',
+    send: 'send messages',
+    receive: 'receive messages',
+    delete: 'delete the queue',
+    finish: 'finish',
+};
+const toGateRow = (gate, { capability }) => ({
+    tone: 'success',
+    cells: ['Check the nodes', 'Passed', (0,headline/* summarize */.e)(gate, capability)],
+});
+function toStepRow({ name, failure }, gate, inputs) {
+    const title = (0,report_text/* upperFirst */.Zb)(STEP_TITLES[name]);
+    if (failure)
+        return { tone: 'failure', cells: [title, 'Failed', describeFailure(failure, inputs)] };
+    const queue = (0,report_text/* code */.aY)(inputs.queue);
+    const messageCount = (0,operations/* createMessages */.RY)(inputs.partitions).length;
+    const details = {
+        cleanup: `The cluster does not list ${queue}`,
+        create: `${queue} with ${inputs.partitions} partitions, through ${(0,names/* nameNodes */.db)(gate.nodes.slice(0, 1))}`,
+        find: (0,names/* nameNodes */.db)(gate.nodes),
+        send: `${messageCount} messages, each sent twice, rotating through the nodes`,
+        receive: `${messageCount} messages, each exactly once and in group order`,
+        delete: `The cluster does not list ${queue}`,
+        finish: '',
+    };
+    return { tone: 'success', cells: [title, 'Passed', details[name]] };
+}
+const toLogEntry = ({ tone, cells: [title, , detail] }) => `${summary/* ICONS */.Z[tone]} ${title}: ${detail}`;
+function describeResult(result, gate, context, timeline) {
+    const { inputs } = context;
+    const rows = [
+        toGateRow(gate, inputs),
+        ...result.steps.map((step) => toStepRow(step, gate, inputs)),
     ];
-    let failure;
-    for (const [name, work] of trials) {
-        failure = await take(name, work);
-        if (failure)
-            break;
+    const evidence = {
+        table: { header: ['Step', 'Status', 'Detail'], rows, failingRows: [], isLogged: true },
+        inputWarnings: inputs.warnings,
+        timeline,
+        circumstances: [`timeout ${(0,report_text/* formatDuration */.a3)(inputs.timeoutMs)}`, (0,cluster_messages/* describeMembership */.wh)(gate)],
+    };
+    if ((0,model/* isProven */.n)(result)) {
+        const condition = `If the nodes use \`--sqsFifoPartitionMap\`, this holds for your own queues only if the map is the same on every node and puts them on the same Raft groups as ${(0,report_text/* code */.aY)(inputs.queue)}.`;
+        return {
+            ...evidence,
+            tone: 'success',
+            headline: 'Passed: this cluster serves partitioned FIFO queues',
+            note: `${(0,cluster_messages/* describeScope */.OI)(gate, context)} ${condition}`.trim(),
+            advice: [],
+        };
     }
-    // A cancelled call ends at once, and the cluster may still create the queue.
-    if (signal.aborted)
-        await (0,promises_.setTimeout)(1_000);
-    const deletionFailure = await take('delete the queue', () => deleteQueue(nodes, inputs, deletionMs));
-    // If the run was cancelled during the last call, it is not proven. The signal may be a moment late.
-    await (0,promises_.setTimeout)(10);
-    if (signal.aborted && !failure && !deletionFailure) {
-        const cancelled = { cause: 'cancelled', evidence: '' };
-        show({ name: 'finish', result: (0,advice/* describeFailure */.I)(cancelled, inputs), failure: cancelled });
-    }
-    const mayBeLeft = deletionFailure || (failure && mayStillCreateQueue(failure));
-    return { steps, queueIs: mayBeLeft ? 'perhaps there' : 'deleted' };
+    const [first] = result.steps.flatMap(({ name, failure }) => failure ? { title: STEP_TITLES[name], failure } : []);
+    return {
+        ...evidence,
+        tone: 'failure',
+        headline: `Failed: the canary could not ${first?.title}`,
+        advice: first
+            ? [`${describeFailure(first.failure, inputs)}. ${REMEDIATIONS[first.failure.code](context)}`]
+            : [],
+        closing: `${describeLeftovers(result, inputs)} ${report/* HOW_TO_RERUN */["if"]}`,
+    };
 }
-/** Whether the queue may still appear although its creation has failed: the call was sent, and not refused. */
-const mayStillCreateQueue = ({ call, cause }) => call === 'CreateQueue' && 'isUncertain' in failures/* FAILURES */.EM[cause];
-/** Returns why a step failed. Only a mistake in the canary itself throws anything but a `StepError`. */
-const toFailure = (error) => error instanceof failures/* StepError */.zg ? error.failure : { cause: 'other', evidence: `${error}` };
+const describeLeftovers = (result, { queue }) => ({
+    'not-created': 'The canary did not create a queue.',
+    deleted: 'The canary left no queue behind.',
+    'may-remain': `The canary may have left ${(0,report_text/* code */.aY)(queue)} behind. The next run deletes it.`,
+})[result.queue];
+
+
+/***/ }),
+
+/***/ 9223:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   r: () => (/* binding */ runSteps)
+/* harmony export */ });
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8500);
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _cleanup_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(708);
+/* harmony import */ var _client_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6813);
+/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9329);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(4137);
+/* harmony import */ var _operations_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(872);
+
+
+
+
+
+
+async function runSteps(nodes, inputs, { leaderDeadline, deletionRetryMs, signal, onStep }) {
+    const steps = [];
+    async function run(name, work) {
+        const step = await work().then(() => ({ name }), (error) => ({ name, failure: toFailure(error) }));
+        steps.push(step);
+        onStep?.(step);
+        return step.failure;
+    }
+    const { partitions } = inputs;
+    const clients = nodes.map((node) => (0,_client_js__WEBPACK_IMPORTED_MODULE_2__/* .createClient */ .U)(node, inputs, signal));
+    const [first] = clients;
+    const messages = (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .createMessages */ .RY)(partitions);
+    const cleanUp = () => (0,_cleanup_js__WEBPACK_IMPORTED_MODULE_1__/* .deleteQueue */ .j)(nodes, inputs, deletionRetryMs);
+    await (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .waitForLeader */ .qT)(first, leaderDeadline);
+    if (await run('cleanup', cleanUp))
+        return { steps, queue: 'not-created' };
+    const failure = (await run('create', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .createQueue */ .y0)(first, partitions))) ??
+        (await run('find', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .findQueue */ .LJ)(clients, partitions))) ??
+        (await run('send', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .sendMessages */ .bU)(clients, messages))) ??
+        (await run('receive', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .receiveMessages */ .ki)(clients, messages)));
+    if (signal.aborted)
+        await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(1_000);
+    const deletionFailure = await run('delete', cleanUp);
+    await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(10);
+    if (signal.aborted && !failure && !deletionFailure)
+        await run('finish', () => Promise.reject(new _model_js__WEBPACK_IMPORTED_MODULE_4__/* .StepError */ .z({ code: 'canceled' })));
+    const mayRemain = deletionFailure || (failure && (0,_errors_js__WEBPACK_IMPORTED_MODULE_3__/* .mayStillCreateQueue */ .vk)(failure));
+    return { steps, queue: mayRemain ? 'may-remain' : 'deleted' };
+}
+const toFailure = (error) => error instanceof _model_js__WEBPACK_IMPORTED_MODULE_4__/* .StepError */ .z ? error.failure : { code: 'other', evidence: `${error}` };
+
+
+/***/ }),
+
+/***/ 4371:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Q: () => (/* binding */ createActionReader),
+/* harmony export */   p: () => (/* binding */ invokedAsAction)
+/* harmony export */ });
+/* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5533);
+/* harmony import */ var _reader_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9066);
+
+
+const createActionReader = () => new _reader_js__WEBPACK_IMPORTED_MODULE_0__/* .InputReader */ .i_({ valuesOf: (name) => [(0,_actions_core__WEBPACK_IMPORTED_MODULE_1__/* .getInput */ .V4)(name)], labelOf: (name) => name });
+const invokedAsAction = () => ({
+    isCli: false,
+    isJson: false,
+    isVerbose: (0,_actions_core__WEBPACK_IMPORTED_MODULE_1__/* .isDebug */ ._o)(),
+});
 
 
 /***/ }),
@@ -26553,48 +26689,54 @@ const toFailure = (error) => error instanceof failures/* StepError */.zg ? error
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   dz: () => (/* binding */ InputError),
+/* harmony export */   h6: () => (/* binding */ InvalidValue),
+/* harmony export */   hD: () => (/* binding */ quote),
 /* harmony export */   i_: () => (/* binding */ InputReader),
 /* harmony export */   rV: () => (/* binding */ expectMatch)
 /* harmony export */ });
-/* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1210);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 
-/** Tells the user what is wrong with the inputs, in a line for each. */
-class InputError extends Error {
+class InvalidValue extends Error {
 }
-/** Reads inputs, and collects what is wrong with them, so that the user learns all of it at once. */
 class InputReader {
-    problems = [];
-    textOf;
-    /** By default, the inputs are those that GitHub's runner gives to an action. */
-    constructor(textOf = _actions_core__WEBPACK_IMPORTED_MODULE_0__/* .getInput */ .V4) {
-        this.textOf = textOf;
+    source;
+    errors = [];
+    warnings = [];
+    constructor(source) {
+        this.source = source;
     }
-    /** Reads an input. Returns nothing if it is wrong. */
-    read(name, parse) {
+    readAll(name, placeholder, parse) {
+        const label = this.source.labelOf(name);
+        const values = this.source.valuesOf(name).map((value) => value.trim());
         try {
-            return parse(this.textOf(name).trim());
+            return parse(values, (message) => this.warnings.push(`${label}: ${message}`));
         }
         catch (error) {
-            this.problems.push(`${name}: ${error.message}`);
-            return;
+            if (!(error instanceof InvalidValue))
+                throw error;
+            this.reject(name, error.message);
+            return placeholder;
         }
     }
-    /** Reads an input that has a default. That counts if the input is empty, or wrong. */
-    readOptional(name, byDefault, parse) {
-        return this.read(name, (text) => parse(text || byDefault)) ?? parse(byDefault);
+    read(name, defaultValue, parse) {
+        return this.readAll(name, parse(defaultValue), (values) => parse(values.at(-1) || defaultValue));
     }
-    /** Throws an InputError if an input was wrong. */
-    throwProblems() {
-        if (this.problems.length > 0)
-            throw new InputError(this.problems.join('\n'));
+    reject(name, message) {
+        this.errors.push(`${this.source.labelOf(name)}: ${message}`);
+    }
+    throwErrors() {
+        if (this.errors.length > 0)
+            throw new _model_js__WEBPACK_IMPORTED_MODULE_0__/* .InputError */ .dz(this.errors);
     }
 }
-/** Returns a text if it has the expected form. */
+function quote(value) {
+    const text = value.length > 100 ? `${value.slice(0, 99)}…` : value;
+    return `"${text.replace(/\p{C}/gu, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)}"`;
+}
 function expectMatch(text, pattern, expected) {
     if (pattern.test(text))
         return text;
-    throw new Error(`found "${text}", expected ${expected}`);
+    throw new InvalidValue(`found ${quote(text)}, expected ${expected}`);
 }
 
 
@@ -26604,12 +26746,28 @@ function expectMatch(text, pattern, expected) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   i: () => (/* binding */ isReady),
-/* harmony export */   j: () => (/* binding */ isBehindReverseProxy)
+/* harmony export */   M0: () => (/* binding */ formatAddress),
+/* harmony export */   Wq: () => (/* binding */ MAX_WAVES),
+/* harmony export */   dz: () => (/* binding */ InputError),
+/* harmony export */   i_: () => (/* binding */ isReady),
+/* harmony export */   jI: () => (/* binding */ isBehindReverseProxy),
+/* harmony export */   nm: () => (/* binding */ MAX_NODES),
+/* harmony export */   xv: () => (/* binding */ VERSION)
 /* harmony export */ });
-/** An `https` URL or a path implies a reverse proxy: elastickv serves only plain HTTP at `/`. */
+/* unused harmony export MAX_QUEUES */
+const VERSION = '1.0.0';
+const MAX_NODES = 1_000;
+const MAX_QUEUES = 1_000;
+const MAX_WAVES = 3;
 const isBehindReverseProxy = ({ url }) => url.protocol === 'https:' || url.pathname !== '/';
-/** A node is ready when it advertises the capability. */
+const formatAddress = (url) => (url.host + url.pathname).replace(/\/$/, '');
+class InputError extends Error {
+    errors;
+    constructor(errors) {
+        super(errors.join('\n'));
+        this.errors = errors;
+    }
+}
 const isReady = ({ health }) => health.status === 'advertises';
 
 
@@ -26622,22 +26780,23 @@ const isReady = ({ health }) => health.status === 'advertises';
 /* harmony export */   I: () => (/* binding */ kindOf)
 /* harmony export */ });
 /* unused harmony export FAILURE_KINDS */
-/** The only place where a failure code gets its meaning for the verdict. */
 const FAILURE_KINDS = {
     'too-old': 'not-ready',
     'too-old-image': 'not-ready',
     'missing-capability': 'not-ready',
     unhealthy: 'not-ready',
+    'down-after-not-ready': 'not-ready',
     refused: 'outage',
     'all-refused': 'outage',
+    'sqs-port-closed': 'outage',
     'tunnel-refused': 'outage',
     reset: 'outage',
     'tunnel-reset': 'outage',
     'connect-failed': 'outage',
     'response-timeout': 'outage',
     'server-error': 'outage',
+    'down-behind-proxy': 'outage',
     'not-a-member': 'outage',
-    'sqs-port-closed': 'configuration',
     'multiple-addresses': 'configuration',
     'dns-error': 'configuration',
     'member-dns-error': 'configuration',
@@ -26647,15 +26806,19 @@ const FAILURE_KINDS = {
     'not-http': 'configuration',
     'bad-certificate': 'configuration',
     'proxy-error': 'configuration',
+    'proxy-upstream-error': 'configuration',
     'login-required': 'configuration',
-    'invalid-response': 'configuration',
+    'unexpected-status': 'configuration',
+    'invalid-body': 'configuration',
+    'oversized-body': 'configuration',
     'request-failed': 'configuration',
     'membership-mismatch': 'membership',
     'raft-unavailable': 'membership',
     'unprobed-members': 'membership',
     'single-node': 'membership',
+    'discovery-incomplete': 'membership',
+    'too-many-nodes': 'limit',
 };
-/** The kind of a failure, if there is one. */
 const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 
 
@@ -26665,7 +26828,6 @@ const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Ic: () => (/* binding */ locateMembers),
 /* harmony export */   U9: () => (/* binding */ isLoopback),
 /* harmony export */   X5: () => (/* binding */ endpointOf),
 /* harmony export */   qP: () => (/* binding */ mergeMembers),
@@ -26674,27 +26836,17 @@ const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 
-/** Identifies a node's host. All names that resolve to the same address get the same value. */
 const hostOf = ({ resolvedAddress, url }) => resolvedAddress ?? url.hostname;
-/**
- * Identifies a node: two names with the same address and port are one node. The exceptions are a
- * reverse proxy and port 80 (an ingress), which can route by host name or path.
- */
-const endpointOf = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .j)(node) || node.url.port === ''
+const endpointOf = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) || node.url.port === ''
     ? node.url.href
     : `${hostOf(node)}:${node.url.port}`;
-/** Whether a node's address is the runner itself: a test container or an SSH tunnel. */
 const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAddress);
-/** Merges member lists in linear time, keeping the order in which IDs first appear. */
-function mergeMembers(lists) {
-    const hostsById = new Map();
-    for (const list of lists)
-        for (const { id, host } of list)
-            addTo(hostsById, id, host);
-    return [...hostsById].flatMap(([id, hosts]) => [...hosts].map((host) => ({ id, host })));
-}
-/** Matches members to hosts, using the DNS results of the probes. */
-function locateMembers(members, probed) {
+function mergeMembers(probed) {
+    const namesById = new Map();
+    for (const node of probed)
+        for (const { id, host } of node.latestMembers)
+            addTo(namesById, id, host);
+    const members = [...namesById].flatMap(([id, names]) => [...names].map((host) => ({ id, host })));
     const hostsByName = new Map(probed.map((node) => [node.url.hostname, hostOf(node)]));
     const resolve = ({ host }) => hostsByName.get(host) ?? host;
     const hostsById = new Map();
@@ -26702,7 +26854,6 @@ function locateMembers(members, probed) {
         addTo(hostsById, member.id, resolve(member));
     return { members, hostsById, hosts: new Set(members.map(resolve)), resolve };
 }
-/** Maps each host name that has exactly one member to that member's Raft ID. */
 function findRaftIds(members) {
     const ids = new Map();
     for (const { id, host } of members)
@@ -26717,7 +26868,46 @@ function addTo(sets, key, value) {
 
 /***/ }),
 
-/***/ 4074:
+/***/ 2996:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   O$: () => (/* binding */ mergeAnswers),
+/* harmony export */   S2: () => (/* binding */ findRetryable),
+/* harmony export */   ue: () => (/* binding */ hasMajority)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+
+const PRECEDENCE = {
+    missing: 0,
+    'not-partitioned': 1,
+    partitioned: 2,
+    unauthorized: 3,
+    unavailable: 4,
+    'unexpected-response': 5,
+    'no-response': 6,
+    'not-queried': 7,
+};
+function mergeAnswers(answers) {
+    const best = new Map();
+    for (const answer of answers) {
+        const other = best.get(answer.name);
+        if (!other || PRECEDENCE[answer.state] < PRECEDENCE[other.state])
+            best.set(answer.name, answer);
+    }
+    return [...best.values()];
+}
+function findRetryable(queues, evaluation) {
+    const unconfirmed = queues.filter(({ state }) => state !== 'partitioned');
+    const canRecover = unconfirmed.every(({ state }) => state === 'unavailable') && hasMajority(evaluation);
+    return canRecover ? unconfirmed.map(({ name }) => name) : [];
+}
+const hasMajority = ({ nodes }) => nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length > nodes.length / 2;
+
+
+/***/ }),
+
+/***/ 7750:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -26730,47 +26920,192 @@ __nccwpck_require__.d(__webpack_exports__, {
 var promises_ = __nccwpck_require__(8500);
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/policy/identity.ts
+var identity = __nccwpck_require__(5446);
 ;// CONCATENATED MODULE: ./src/policy/discovery.ts
 
-/** Returns a node to probe for each member host that has not been probed directly. */
-function findUnprobedNodes(probed, members, inputs) {
-    // A reverse proxy may forward to a different node than the member on its own host.
-    const direct = probed.filter((node) => !(0,model/* isBehindReverseProxy */.j)(node));
-    const hosts = new Set(members.map(({ host }) => host));
-    for (const { url } of direct)
-        hosts.delete(url.hostname);
+
+function planNextWave(probed, inputs) {
+    const cluster = (0,identity/* mergeMembers */.qP)(probed);
+    const hosts = findUnprobedHosts(probed, cluster);
+    if (exceedsNodeLimit(probed, cluster, hosts))
+        return [];
     const port = inferSqsPort(inputs);
-    return [...hosts].flatMap((host) => {
-        // A host that is invalid in a URL can't be probed. The coverage check reports its member.
-        const url = URL.parse(`http://${host}:${port}`);
-        return url ? [{ name: '', url, isListed: false }] : [];
-    });
+    return [...hosts].map((host) => ({
+        name: '',
+        url: new URL(`http://${host}:${port}`),
+        isListed: false,
+    }));
 }
-/** The port that all listed nodes share, or else `default-port`. */
+function checkLimits(probed, required, cluster) {
+    const hosts = findUnprobedHosts(probed, cluster);
+    if (required.length > model/* MAX_NODES */.nm || exceedsNodeLimit(probed, cluster, hosts))
+        return { code: 'too-many-nodes' };
+    const members = cluster.members.filter(({ host }) => hosts.has(host));
+    return members.length > 0 ? { code: 'discovery-incomplete', members } : undefined;
+}
+function findUnprobedHosts(probed, { members }) {
+    const hosts = new Set(members
+        .map(({ host }) => host)
+        .filter((host) => URL.parse(`http://${host}`)?.hostname === host));
+    for (const node of probed)
+        if (!(0,model/* isBehindReverseProxy */.jI)(node))
+            hosts.delete(node.url.hostname);
+    return hosts;
+}
+function exceedsNodeLimit(probed, cluster, unprobed) {
+    const discoveredCount = probed.filter(({ isListed }) => !isListed).length + unprobed.size;
+    return (Math.max(cluster.hostsById.size, discoveredCount) > model/* MAX_NODES */.nm ||
+        probed.some(({ membership }) => membership.isOversized));
+}
 function inferSqsPort({ peers, defaultPort }) {
-    const ports = new Set(peers.map((node) => ((0,model/* isBehindReverseProxy */.j)(node) ? defaultPort : Number(node.url.port || 80))));
+    const ports = new Set(peers.map((node) => ((0,model/* isBehindReverseProxy */.jI)(node) ? defaultPort : Number(node.url.port || 80))));
     const [port = defaultPort] = ports;
     return ports.size === 1 ? port : defaultPort;
 }
 
-;// CONCATENATED MODULE: ./src/policy/queues.ts
-/** Nodes of one cluster agree, but `peers` may mix two, so a definite "no" outranks a "yes". */
-const PRECEDENCE = ['missing', 'not partitioned', 'partitioned', 'forbidden'];
-/** Combines the nodes' answers about one queue. */
-const mergeAnswers = (name, answers) => ({
-    name,
-    state: PRECEDENCE.find((state) => answers.includes(state)) ?? 'unknown',
-});
-
 // EXTERNAL MODULE: ./src/policy/failures.ts
 var failures = __nccwpck_require__(1723);
-// EXTERNAL MODULE: ./src/policy/identity.ts
-var identity = __nccwpck_require__(5446);
+;// CONCATENATED MODULE: ./src/policy/history.ts
+
+
+
+const NO_HISTORY = { memberLists: new Map(), notReady: new Map() };
+function recall({ memberLists, notReady }, result) {
+    const { members } = result.membership;
+    const earlierFailures = (0,model/* isReady */.i_)(result) ? [] : keysOf(result).map((key) => notReady.get(key));
+    return {
+        ...result,
+        latestMembers: members.length > 0 ? members : (memberLists.get(result.url.href) ?? []),
+        earlierFailure: earlierFailures.find(Boolean),
+    };
+}
+function remember(history, probed, required) {
+    const memberLists = new Map(history.memberLists);
+    for (const { url, latestMembers } of probed)
+        memberLists.set(url.href, latestMembers);
+    const notReady = new Map(history.notReady);
+    for (const key of probed.filter(model/* isReady */.i_).flatMap(keysOf))
+        notReady.delete(key);
+    for (const node of required) {
+        const { failure } = node.health;
+        if (failure && (0,failures/* kindOf */.I)(failure) === 'not-ready')
+            for (const key of keysOf(node))
+                notReady.set(key, failure);
+    }
+    return { memberLists, notReady };
+}
+const keysOf = (node) => [node.url.href, (0,identity/* endpointOf */.X5)(node)];
+
+// EXTERNAL MODULE: ./src/policy/queues.ts
+var policy_queues = __nccwpck_require__(2996);
+;// CONCATENATED MODULE: ./src/policy/agreement.ts
+
+
+function createAgreementCheck(probed, cluster, mode) {
+    const claimedHosts = findHostsClaimedByOthers(probed, cluster);
+    return (node) => {
+        const members = mode === 'strict' ? node.membership.members : node.latestMembers;
+        if (members.length === 0)
+            return mode === 'strict' && (0,model/* isReady */.i_)(node) ? node.membership.failure : undefined;
+        const host = (0,identity/* hostOf */.w4)(node);
+        const disagrees = mode === 'strict'
+            ? new Set(members.map(({ id }) => id)).size < cluster.hostsById.size
+            : claimedHosts.has(host) && members.every((member) => cluster.resolve(member) === host);
+        return disagrees ? { code: 'membership-mismatch', members } : undefined;
+    };
+}
+function findHostsClaimedByOthers(probed, cluster) {
+    const claimed = new Set();
+    for (const node of probed) {
+        const hosts = new Set(node.latestMembers.map(cluster.resolve));
+        const isMember = hosts.delete((0,identity/* hostOf */.w4)(node));
+        if (isMember)
+            for (const host of hosts)
+                claimed.add(host);
+    }
+    return claimed;
+}
+
+;// CONCATENATED MODULE: ./src/policy/coverage.ts
+
+function checkCoverage(required, cluster, discovery, mode) {
+    const nodes = [...new Map(required.map((node) => [(0,identity/* endpointOf */.X5)(node), node])).values()];
+    if (discovery === 'members') {
+        const members = findUnmatchedMembers(nodes, cluster);
+        if (members.length > 0)
+            return { code: 'unprobed-members', members };
+    }
+    if (discovery === 'count-only' && nodes.length < cluster.hostsById.size)
+        return { code: 'unprobed-members', members: cluster.members };
+    const isLoneAddress = nodes.length === 1 && !nodes.every(identity/* isLoopback */.U9);
+    if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
+        return { code: 'single-node' };
+    return undefined;
+}
+function findUnmatchedMembers(nodes, { members, hostsById }) {
+    const freeNodes = new Map();
+    const adjust = (host, change) => freeNodes.set(host, (freeNodes.get(host) ?? 0) + change);
+    for (const node of nodes)
+        adjust((0,identity/* hostOf */.w4)(node), 1);
+    const candidates = [...hostsById].toSorted(([, a], [, b]) => a.size - b.size);
+    const unmatched = new Set();
+    for (const [id, hosts] of candidates) {
+        const host = [...hosts].find((host) => freeNodes.get(host));
+        if (host === undefined)
+            unmatched.add(id);
+        else
+            adjust(host, -1);
+    }
+    return members.filter(({ id }) => unmatched.has(id));
+}
+
+;// CONCATENATED MODULE: ./src/policy/diagnosis.ts
+
+
+
+const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout']);
+function createDiagnosis(required, cluster) {
+    const { members, hosts } = cluster;
+    const isStandalone = required.length === 1 && members.length < 2;
+    const haveAllRefused = required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused');
+    const doPeersMatchMembers = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
+    const answered = required.filter((node) => (0,model/* isReady */.i_)(node) || (0,failures/* kindOf */.I)(node.health.failure) === 'not-ready');
+    const workingProxies = new Set(answered.map(({ proxy }) => proxy).filter(Boolean));
+    const isNotAMember = (node) => doPeersMatchMembers &&
+        node.resolvedAddress !== undefined &&
+        !(0,model/* isBehindReverseProxy */.jI)(node) &&
+        !hosts.has(node.resolvedAddress);
+    const refine = (node, failure) => {
+        const { code } = failure;
+        const isTunnel = node.name !== '' && (0,identity/* isLoopback */.U9)(node);
+        if (code === 'too-old' && isStandalone && (0,identity/* isLoopback */.U9)(node))
+            return { ...failure, code: 'too-old-image' };
+        if (code === 'dns-error' && !node.isListed)
+            return { ...failure, code: 'member-dns-error' };
+        if (code === 'refused' && node.membership.members.length > 0)
+            return { code: 'sqs-port-closed' };
+        if (code === 'refused' && isTunnel)
+            return { code: 'tunnel-refused' };
+        if (code === 'reset' && isTunnel)
+            return { code: 'tunnel-reset' };
+        if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
+            return { ...failure, code: 'down-behind-proxy' };
+        if (NO_RESPONSE.has(code) && isNotAMember(node))
+            return { code: 'not-a-member', members, cause: failure };
+        return haveAllRefused ? { code: 'all-refused' } : failure;
+    };
+    return (node, failure) => {
+        const refined = refine(node, failure);
+        const wasNotReady = node.earlierFailure && (0,failures/* kindOf */.I)(refined) === 'outage';
+        return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined;
+    };
+}
+
 ;// CONCATENATED MODULE: ./src/policy/required-nodes.ts
 
 
 
-/** Decides whether the reported members can be probed from the runner, or only counted. */
 function classifyDiscovery(probed, cluster, mode) {
     if (mode === 'off')
         return 'off';
@@ -26779,11 +27114,6 @@ function classifyDiscovery(probed, cluster, mode) {
     const areMembersRoutable = probed.some((node) => node.isListed ? cluster.hosts.has((0,identity/* hostOf */.w4)(node)) : runsElastickv(node));
     return areMembersRoutable || mode === 'strict' ? 'members' : 'count-only';
 }
-/**
- * Returns the listed nodes, followed by the discovered ones. A member on a host that is already
- * covered is probably the same node under another address, so it is added only if it alone
- * reports not ready.
- */
 function findRequiredNodes(probed, discovery) {
     const required = probed.filter(({ isListed }) => isListed);
     if (discovery !== 'members')
@@ -26801,117 +27131,8 @@ function findRequiredNodes(probed, discovery) {
     }
     return required;
 }
-/** Whether elastickv itself reported that it is not ready. */
-const reportsNotReady = ({ health }) => (0,failures/* kindOf */.I)(health.failure) === 'not-ready';
-const runsElastickv = (node) => (0,model/* isReady */.i)(node) || reportsNotReady(node) || node.membership.members.length > 0;
-
-;// CONCATENATED MODULE: ./src/policy/agreement.ts
-
-/**
- * Returns a check that a ready node belongs to the same cluster as the others. In strict mode, it
- * must report every member. Otherwise, it only must not have been rebuilt as a single-node cluster.
- */
-function createAgreementCheck(probed, cluster, mode) {
-    const claimedHosts = findHostsClaimedByOthers(probed, cluster);
-    return (node) => {
-        const { members, failure } = node.membership;
-        if (members.length === 0)
-            return mode === 'strict' ? failure : undefined;
-        const host = (0,identity/* hostOf */.w4)(node);
-        const disagrees = mode === 'strict'
-            ? new Set(members.map(({ id }) => id)).size < cluster.hostsById.size
-            : claimedHosts.has(host) && members.every((member) => cluster.resolve(member) === host);
-        return disagrees ? { code: 'membership-mismatch', members } : undefined;
-    };
-}
-/** Compares hosts rather than Raft IDs, because two clusters in one list can share IDs. */
-function findHostsClaimedByOthers(probed, cluster) {
-    const claimed = new Set();
-    for (const node of probed) {
-        const hosts = new Set(node.membership.members.map(cluster.resolve));
-        // A removed node that is still running reports the members without itself. Ignore its list.
-        const isMember = hosts.delete((0,identity/* hostOf */.w4)(node));
-        if (isMember)
-            for (const host of hosts)
-                claimed.add(host);
-    }
-    return claimed;
-}
-
-;// CONCATENATED MODULE: ./src/policy/coverage.ts
-
-/** Returns a failure if anything indicates that the cluster has nodes other than the required ones. */
-function checkCoverage(required, cluster, discovery, mode) {
-    const nodes = [...new Map(required.map((node) => [(0,identity/* endpointOf */.X5)(node), node])).values()];
-    if (discovery === 'members') {
-        const members = findUnmatchedMembers(nodes, cluster);
-        if (members.length > 0)
-            return { code: 'unprobed-members', members };
-    }
-    if (discovery === 'count-only' && nodes.length < cluster.hostsById.size)
-        return { code: 'unprobed-members', members: cluster.members };
-    // A lone address may be a load balancer. On the loopback, it is usually an image under test.
-    const isLoneAddress = nodes.length === 1 && !nodes.every(identity/* isLoopback */.U9);
-    if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
-        return { code: 'single-node' };
-    return undefined;
-}
-/**
- * Pairs each member with a distinct node on its host, and returns the members left over. If kv01
- * runs two members, probing kv01:9324, kv02:9324 and kv02:9325 leaves one, although the counts match.
- */
-function findUnmatchedMembers(nodes, { members, hostsById }) {
-    const freeNodes = new Map();
-    const adjust = (host, change) => freeNodes.set(host, (freeNodes.get(host) ?? 0) + change);
-    for (const node of nodes)
-        adjust((0,identity/* hostOf */.w4)(node), 1);
-    // Members with one candidate host go first, so that a member with two can't take their node.
-    const candidates = [...hostsById].toSorted(([, a], [, b]) => a.size - b.size);
-    const unmatched = new Set();
-    for (const [id, hosts] of candidates) {
-        const host = [...freeNodes.keys()].find((host) => hosts.has(host) && freeNodes.get(host));
-        if (host === undefined)
-            unmatched.add(id);
-        else
-            adjust(host, -1);
-    }
-    return members.filter(({ id }) => unmatched.has(id));
-}
-
-;// CONCATENATED MODULE: ./src/policy/diagnosis.ts
-
-
-const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout']);
-/** Returns a function that makes a health failure more specific, given the rest of the cluster. */
-function createDiagnosis(required, cluster) {
-    const { members, hosts } = cluster;
-    const isStandalone = required.length === 1 && members.length < 2;
-    const haveAllRefused = required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused');
-    const doPeersMatchMembers = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
-    // A reverse proxy or an unresolved name could still lead to a member.
-    const isNotAMember = (node) => doPeersMatchMembers &&
-        node.resolvedAddress !== undefined &&
-        !(0,model/* isBehindReverseProxy */.j)(node) &&
-        !hosts.has(node.resolvedAddress);
-    return (node, failure) => {
-        const { code } = failure;
-        // A labeled loopback address, as in `kv03=127.0.0.1:9003`, suggests an SSH tunnel.
-        const isTunnel = node.name !== '' && (0,identity/* isLoopback */.U9)(node);
-        if (code === 'too-old' && isStandalone && (0,identity/* isLoopback */.U9)(node))
-            return { ...failure, code: 'too-old-image' };
-        if (code === 'dns-error' && !node.isListed)
-            return { ...failure, code: 'member-dns-error' };
-        if (code === 'refused' && node.membership.members.length > 0)
-            return { code: 'sqs-port-closed' };
-        if (code === 'refused' && isTunnel)
-            return { code: 'tunnel-refused' };
-        if (code === 'reset' && isTunnel)
-            return { code: 'tunnel-reset' };
-        if (NO_RESPONSE.has(code) && isNotAMember(node))
-            return { code: 'not-a-member', members, cause: failure };
-        return haveAllRefused ? { code: 'all-refused' } : failure;
-    };
-}
+const reportsNotReady = ({ health, earlierFailure }) => (0,failures/* kindOf */.I)(health.failure) === 'not-ready' || earlierFailure !== undefined;
+const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotReady(node) || node.latestMembers.length > 0;
 
 ;// CONCATENATED MODULE: ./src/policy/verdict.ts
 
@@ -26921,29 +27142,27 @@ function createDiagnosis(required, cluster) {
 
 
 
-/** Works out which nodes are required, and what is wrong with each of them or with the cluster. */
-function evaluate(probed, members, mode) {
-    const cluster = (0,identity/* locateMembers */.Ic)((0,identity/* mergeMembers */.qP)([members]), probed);
+
+function evaluate(probed, mode) {
+    const cluster = (0,identity/* mergeMembers */.qP)(probed);
     const discovery = classifyDiscovery(probed, cluster, mode);
     const required = findRequiredNodes(probed, discovery);
     const diagnose = createDiagnosis(required, cluster);
     const checkAgreement = createAgreementCheck(probed, cluster, mode);
+    const findFailure = (node) => {
+        const failure = node.health.failure && diagnose(node, node.health.failure);
+        return !failure || (0,failures/* kindOf */.I)(failure) === 'outage' ? (checkAgreement(node) ?? failure) : failure;
+    };
     const raftIds = (0,identity/* findRaftIds */.zL)(cluster.members);
     const nodes = required.map((node) => ({
         ...node,
         raftId: raftIds.get(node.url.hostname),
-        failure: node.health.failure ? diagnose(node, node.health.failure) : checkAgreement(node),
+        failure: findFailure(node),
     }));
-    const needsCoverage = nodes.some(model/* isReady */.i) && nodes.every((node) => (0,model/* isReady */.i)(node) || (0,failures/* kindOf */.I)(node.failure) === 'outage');
-    const clusterFailure = needsCoverage
-        ? checkCoverage(required, cluster, discovery, mode)
-        : undefined;
+    const clusterFailure = checkLimits(probed, required, cluster) ??
+        (nodes.some(model/* isReady */.i_) ? checkCoverage(required, cluster, discovery, mode) : undefined);
     return { nodes, discovery, clusterFailure };
 }
-/**
- * The gate passes if there is no failure. It passes with a warning if every failure is an outage
- * and every queue in `queues` already exists, because the release then creates none.
- */
 function decide(evaluation, queues = []) {
     if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
         return { ...evaluation, outcome: 'passed', queues: [] };
@@ -26951,88 +27170,87 @@ function decide(evaluation, queues = []) {
         return { ...evaluation, outcome: 'passed-with-warning', queues };
     return { ...evaluation, outcome: 'failed', queues };
 }
-/** Whether there is an outage and no other failure. */
 function hasOnlyOutages(evaluation) {
     const kinds = failureKinds(evaluation);
     return kinds.length > 0 && kinds.every((kind) => kind === 'outage');
 }
+const isWorthRetrying = (verdict) => verdict.outcome === 'failed' && !failureKinds(verdict).includes('limit');
 const failureKinds = ({ nodes, clusterFailure }) => [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => (0,failures/* kindOf */.I)(one) ?? []);
 const allExist = (queues) => queues.length > 0 && queues.every(({ state }) => state === 'partitioned');
 
 // EXTERNAL MODULE: ./src/probe/dns.ts + 1 modules
 var dns = __nccwpck_require__(9257);
 // EXTERNAL MODULE: ./src/probe/deadline.ts
-var probe_deadline = __nccwpck_require__(4304);
-// EXTERNAL MODULE: ./src/probe/errors.ts
-var errors = __nccwpck_require__(835);
-// EXTERNAL MODULE: ./src/probe/http.ts + 1 modules
-var http = __nccwpck_require__(7198);
+var deadline = __nccwpck_require__(4304);
+// EXTERNAL MODULE: ./src/probe/http.ts
+var http = __nccwpck_require__(7440);
 ;// CONCATENATED MODULE: ./src/probe/health.ts
 
-
-/** Asks a node for its health report. */
-async function probeHealth(node, capability, send, deadline) {
-    const headers = {
-        accept: 'application/json', // Otherwise, a new elastickv answers like an old one.
-        'user-agent': 'htfifo-gate', // Some proxies refuse a request without it.
+const createHealthRequest = (node) => ({
+    method: 'GET',
+    url: new URL('sqs_health', node.url),
+    headers: { accept: 'application/json' },
+});
+function parseHealth({ response, failure }, capability) {
+    if (!response)
+        return failed(failure.timeoutMs ? 'timeout' : 'unreachable', failure);
+    if (response.statusCode !== 200)
+        return failed('http-error', classifyStatus(response));
+    const body = `${response.body}`.trim();
+    const lacksCapability = {
+        code: capability === 'htfifo' ? 'too-old' : 'missing-capability',
+        evidence: capability,
     };
-    try {
-        return parseHealth(await send(node, { path: 'sqs_health', headers }, deadline), capability);
+    if (body === 'ok')
+        return failed('legacy', lacksCapability);
+    const isOversized = response.body.length > http/* MAX_BODY_BYTES */.YK;
+    const { capabilities, status = 'ok' } = (0,http/* parseJsonFields */.Xy)(response.body);
+    if (isOversized || !isStringArray(capabilities)) {
+        const code = isOversized ? 'oversized-body' : 'invalid-body';
+        const evidence = 'HTTP 200';
+        return failed('malformed', {
+            code: response.mayBeFromProxy ? 'proxy-error' : code,
+            evidence,
+            body,
+        });
     }
-    catch (error) {
-        const status = deadline.signal.aborted ? 'timeout' : 'unreachable';
-        return { status, capabilities: [], failure: (0,errors/* classifyError */.f)(error) };
+    if (status !== 'ok') {
+        const body = typeof status === 'string' ? status : JSON.stringify(status);
+        return failed('unhealthy', { code: 'unhealthy', body }, capabilities);
     }
-}
-/** Finds out what a response means. Only a clear yes is `advertises`. */
-function parseHealth(response, capability) {
-    const { statusCode, location, body } = response;
-    const text = `${body}`.trim();
-    const evidence = `HTTP ${statusCode} ${(location || text).slice(0, 60)}`.trim();
-    if (statusCode !== 200)
-        return { status: 'http-error', capabilities: [], failure: classifyStatus(response, evidence) };
-    const causeIfMissing = capability === 'htfifo' ? 'too-old' : 'missing-capability';
-    // Before there was a list of capabilities, this was the whole report.
-    if (text === 'ok')
-        return failed('legacy', causeIfMissing, capability);
-    const report = body.length <= http/* MAX_BODY_BYTES */.YK && parseJson(text);
-    const capabilities = report?.capabilities;
-    if (!Array.isArray(capabilities) || capabilities.some((item) => typeof item !== 'string'))
-        return failed('malformed', response.isProxied ? 'proxy-error' : 'invalid-response', evidence);
-    const { status = 'ok' } = report;
-    if (status !== 'ok')
-        return failed('unhealthy', 'unhealthy', `${status}`, capabilities);
     if (!capabilities.includes(capability))
-        return failed('missing-capability', causeIfMissing, capability, capabilities);
+        return failed('missing-capability', lacksCapability, capabilities);
     return { status: 'advertises', capabilities };
 }
-/** elastickv answers with the status 200 or not at all. So this finds out who else has answered. */
-function classifyStatus(response, evidence) {
-    const { statusCode, location = '', body, isProxied } = response;
-    if (isProxied)
-        return { code: 'proxy-error', evidence };
+function classifyStatus({ statusCode, location = '', body, mayBeFromProxy, }) {
+    const as = (code) => ({
+        code,
+        evidence: `HTTP ${statusCode}`,
+        body: location || `${body}`.trim(),
+    });
+    if (mayBeFromProxy)
+        return as((0,http/* isGatewayError */.xO)(statusCode) ? 'proxy-upstream-error' : 'proxy-error');
     if (/^https:.*\/sqs_health$/.test(location))
         return { code: 'https-redirect', evidence: location };
-    // Any other redirect leads to a page for people, which is usually a login.
     if (location || statusCode === 401 || statusCode === 403)
-        return { code: 'login-required', evidence };
-    // Servers for https answer a request by http in this way.
+        return as('login-required');
     if (statusCode === 400 && /https/i.test(`${body}`))
-        return { code: 'expects-https', evidence };
-    return { code: statusCode >= 500 ? 'server-error' : 'invalid-response', evidence };
+        return { code: 'expects-https' };
+    return as(statusCode >= 500 ? 'server-error' : 'unexpected-status');
 }
-const failed = (status, code, evidence, capabilities = []) => ({ status, capabilities, failure: { code, evidence } });
-function parseJson(text) {
-    try {
-        return JSON.parse(text);
-    }
-    catch {
-        return;
-    }
-}
+const isStringArray = (value) => Array.isArray(value) && value.every((item) => typeof item === 'string');
+const failed = (status, failure, capabilities = []) => ({
+    status,
+    capabilities,
+    failure,
+});
 
-// EXTERNAL MODULE: external "node:http2"
-var external_node_http2_ = __nccwpck_require__(2467);
+// EXTERNAL MODULE: external "node:events"
+var external_node_events_ = __nccwpck_require__(8474);
+// EXTERNAL MODULE: external "node:net"
+var external_node_net_ = __nccwpck_require__(7030);
+// EXTERNAL MODULE: ./src/probe/errors.ts
+var errors = __nccwpck_require__(835);
 ;// CONCATENATED MODULE: ./node_modules/@bufbuild/protobuf/dist/esm/wire/varint.js
 // Copyright 2008 Google Inc.  All rights reserved.
 //
@@ -28326,6 +28544,71 @@ function assertFloat32(arg) {
     }
 }
 
+;// CONCATENATED MODULE: ./src/probe/member-list.ts
+
+
+const PREFIX_BYTES = 5;
+const MAX_MESSAGE_BYTES = 1024 * 1024;
+class OversizedListError extends Error {
+}
+async function readMemberList(stream, reportingHost) {
+    return decodeList(await readMessage(stream)).map((member) => WILDCARD_HOSTS.has(member.host) ? { ...member, host: reportingHost } : member);
+}
+const WILDCARD_HOSTS = new Set(['0.0.0.0', '[::]']);
+async function readMessage(stream) {
+    const chunks = [];
+    let received = 0;
+    for await (const chunk of stream) {
+        chunks.push(chunk);
+        received += chunk.length;
+        const size = Math.max(received - PREFIX_BYTES, declaredLength(chunks[0] ?? chunk));
+        if (size > MAX_MESSAGE_BYTES)
+            throw new OversizedListError();
+    }
+    const frame = Buffer.concat(chunks);
+    const message = frame.subarray(PREFIX_BYTES);
+    if (message.length === 0 || message.length !== declaredLength(frame))
+        throw new Error('the response is empty or not gRPC');
+    return message;
+}
+const declaredLength = (frame) => frame.length >= PREFIX_BYTES && frame[0] === 0 ? frame.readUInt32BE(1) : 0;
+let lastList;
+const decodedMembers = new Map();
+function decodeList(message) {
+    if (!lastList?.message.equals(message)) {
+        const entries = readField(message, 1);
+        if (entries.length > model/* MAX_NODES */.nm)
+            throw new OversizedListError();
+        lastList = { message, members: entries.map(decodeMember) };
+    }
+    return lastList.members;
+}
+function decodeMember(entry) {
+    const key = entry.toString('latin1');
+    const cached = decodedMembers.get(key);
+    if (cached)
+        return cached;
+    const readString = (field) => Buffer.concat(readField(entry, field)).toString();
+    const address = readString(2).replace(/^:/, '0.0.0.0:');
+    const member = { id: readString(1), host: URL.parse(`http://${address}`)?.hostname ?? address };
+    if (decodedMembers.size >= 10 * model/* MAX_NODES */.nm)
+        decodedMembers.clear();
+    decodedMembers.set(key, member);
+    return member;
+}
+function readField(message, field) {
+    const values = [];
+    const reader = new BinaryReader(message);
+    while (reader.pos < reader.len) {
+        const [number, wireType] = reader.tag();
+        if (number === field)
+            values.push(reader.bytes());
+        else
+            reader.skip(wireType);
+    }
+    return values;
+}
+
 ;// CONCATENATED MODULE: ./src/probe/raft.ts
 
 
@@ -28333,91 +28616,69 @@ function assertFloat32(arg) {
 
 
 
-/** The members of a cluster of hundreds fit in. */
-const MAX_MEMBERS_BYTES = 65_536;
-/**
- * Asks a host for the members of its cluster, at the port of each Raft group. Each port has a limit of its own,
- * within that for the node.
- */
-async function queryMembers(host, ports, portLimitMs, nodeLimit) {
-    try {
-        const groups = await Promise.all(ports.map((port) => queryGroup(host, port, portLimitMs, nodeLimit)));
-        return { members: groups.flat() };
-    }
-    catch (error) {
-        return { members: [], failure: (0,errors/* classifyError */.f)(error) };
-    }
-}
-/** Asks a Raft listener for the members of its group, by a gRPC call with an empty message. */
-async function queryGroup(host, port, portLimitMs, nodeLimit) {
-    const portEnd = new AbortController();
-    const signal = AbortSignal.any([nodeLimit.signal, portEnd.signal]);
-    // The signal also has to end a connection that nobody answers: session.destroy() does not. The types
-    // of connect() do not know that it passes these options on to the socket.
-    const options = {
-        signal,
-        lookup: dns/* lookupHost */.$$,
-        // If the host has an IPv4 and an IPv6 address, the second one is tried after this time. Usually, that is
-        // more than a second, so that a packet that was lost on the way to the first one can come again.
-        autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * portLimitMs),
-    };
-    const session = (0,external_node_http2_.connect)(`http://${host}:${port}`, options);
-    session.on('error', () => undefined); // The stream fails with the same error.
-    // The limit begins only here, so that a slow name server takes nothing from it.
-    session.socket.once('connectionAttempt', () => {
-        setTimeout(() => portEnd.abort(), portLimitMs).unref();
+const RPC_HEADERS = {
+    ':method': 'POST',
+    ':path': '/RaftAdmin/Configuration',
+    'content-type': 'application/grpc',
+    te: 'trailers',
+};
+const EMPTY_MESSAGE = Buffer.alloc(5);
+async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
+    const origin = `http://${hostname}:${port}`;
+    const startedAt = (0,deadline/* now */.tB)();
+    const finish = (membership) => ({
+        method: 'POST',
+        url: origin + RPC_HEADERS[':path'],
+        durationMs: Math.round((0,deadline/* now */.tB)() - startedAt),
+        ...membership,
     });
+    const portTimeout = new AbortController();
+    const signal = AbortSignal.any([nodeDeadline.signal, portTimeout.signal]);
+    const socket = (0,external_node_net_.connect)({
+        host: (0,dns/* stripBrackets */.ui)(hostname),
+        port,
+        signal,
+        lookup: dns/* lookupAnyHost */.jr,
+        autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * timeoutMs),
+    });
+    let cancelTimer;
+    socket.once('connectionAttempt', () => {
+        cancelTimer = (0,deadline/* startTimer */.Ip)(timeoutMs, () => portTimeout.abort());
+    });
+    let session;
     try {
-        const headers = {
-            ':method': 'POST',
-            ':path': '/RaftAdmin/Configuration',
-            'content-type': 'application/grpc',
-            te: 'trailers',
-        };
-        const stream = session.request(headers, { signal });
-        // A gRPC message starts with one byte for compression and four bytes for its length.
-        stream.end(Buffer.alloc(5));
-        const answer = await (0,http/* readBody */.x8)(stream, MAX_MEMBERS_BYTES);
-        const message = answer.subarray(5);
-        if (message.length === 0 || message.length !== answer.readUInt32BE(1))
-            throw new Error('no Raft listener answers there');
-        return readFields(message, 1).map((member) => readMember(member, host));
+        await (0,external_node_events_.once)(socket, 'connect');
+        session = (0,deadline/* withClockPaused */.Xg)(() => openSession(socket, origin));
+        const stream = session.request(RPC_HEADERS, { signal }).end(EMPTY_MESSAGE);
+        return finish({ members: await readMemberList(stream, hostname) });
     }
     catch (error) {
-        const cause = signal.aborted ? (0,probe_deadline/* toTimeoutError */.L8)(!session.connecting, portLimitMs) : error;
-        throw new errors/* ProbeError */.B({
-            code: 'raft-unavailable',
-            evidence: `${port}`,
-            cause: (0,errors/* classifyError */.f)(cause),
+        if (error instanceof OversizedListError)
+            return finish({ members: [], isOversized: true });
+        const cause = signal.aborted
+            ? (0,deadline/* toTimeoutFailure */.Pc)(session !== undefined, timeoutMs)
+            : (0,errors/* classifyError */.f)(error);
+        return finish({
+            members: [],
+            failure: { code: 'raft-unavailable', evidence: `${port}`, cause },
         });
     }
     finally {
-        session.destroy();
+        cancelTimer?.();
+        session?.destroy();
+        socket.destroy();
     }
 }
-/**
- * Reads a member that the node at a host has named. In elastickv, it is
- * `message Member { string id = 1; string address = 2; string suffrage = 3; }`.
- */
-function readMember(message, reportingHost) {
-    // A node that listens on all interfaces may name no host that others could use.
-    const address = readText(message, 2).replace(/^(0\.0\.0\.0|\[::\])?:/, `${reportingHost}:`);
-    const host = URL.parse(`http://${address}`)?.hostname ?? address;
-    return { id: readText(message, 1), host };
+function combineGroups(groups) {
+    if (groups.some(({ isOversized }) => isOversized))
+        return { members: [], isOversized: true };
+    const failure = groups.find(({ failure }) => failure)?.failure;
+    return failure ? { members: [], failure } : { members: groups.flatMap(({ members }) => members) };
 }
-const readText = (message, field) => Buffer.concat(readFields(message, field)).toString();
-/** The values that a protobuf message has for a field. */
-function readFields(message, field) {
-    const values = [];
-    const reader = new BinaryReader(message);
-    while (reader.pos < reader.len) {
-        const [number, type] = reader.tag();
-        if (number === field)
-            values.push(reader.bytes());
-        else
-            reader.skip(type);
-    }
-    return values;
+function openSession(socket, origin) {
+    const http2 = process.getBuiltinModule('node:http2');
+    const session = http2.connect(origin, { createConnection: () => socket });
+    return session.on('error', () => undefined);
 }
 
 ;// CONCATENATED MODULE: ./src/probe/node.ts
@@ -28425,63 +28686,101 @@ function readFields(message, field) {
 
 
 
-/**
- * Most firewalls drop packets to the Raft port, and a passing run shouldn't wait out the whole
- * `timeout` for it. A listener answers in milliseconds, and a lost packet is resent after 1 s.
- */
+
 const BEST_EFFORT_RAFT_TIMEOUT_MS = 1_500;
-/** Probes a node's health endpoint and Raft ports concurrently, within `timeout`. */
-async function probeNode(node, inputs, send) {
+function probeNode(node, inputs, network) {
     const { capability, raft, timeoutMs } = inputs;
-    const deadline = (0,probe_deadline/* startDeadline */.db)(timeoutMs);
-    const startedAt = performance.now();
     const { hostname } = node.url;
     const raftTimeoutMs = raft.mode === 'strict' ? timeoutMs : Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS);
-    const membership = queryMembers(hostname, raft.ports, raftTimeoutMs, deadline);
-    const address = (0,dns/* resolveAddress */.tG)(hostname, deadline.signal);
-    const health = await probeHealth(node, capability, send, deadline);
-    const latencyMs = Math.round(performance.now() - startedAt);
-    return {
-        ...node,
-        health,
-        latencyMs,
-        resolvedAddress: await address,
-        membership: await membership,
-    };
+    const connection = network.connect(node);
+    return (0,deadline/* withDeadline */.NE)(timeoutMs, async (deadline) => {
+        const [resolvedAddress, health, groups] = await Promise.all([
+            (0,dns/* resolveAddress */.tG)(hostname, deadline.signal),
+            (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline).finally(connection.close),
+            Promise.all(raft.ports.map((port) => queryMembers(hostname, port, raftTimeoutMs, deadline))),
+        ]);
+        for (const request of [health, ...groups])
+            network.trace?.({ ...request, resolvedAddress });
+        return {
+            ...node,
+            resolvedAddress,
+            proxy: connection.proxy,
+            health: parseHealth(health, capability),
+            membership: combineGroups(groups),
+            latencyMs: health.durationMs,
+        };
+    });
+}
+
+;// CONCATENATED MODULE: ./src/probe/signing.ts
+async function sign(request, inputs) {
+    const { credentials, region } = inputs;
+    if (!credentials)
+        return request;
+    const { default: aws4 } = await __nccwpck_require__.e(/* import() */ 832).then(__nccwpck_require__.t.bind(__nccwpck_require__, 8832, 23));
+    const { method, url, headers, body } = request;
+    const target = { service: 'sqs', region, host: url.host, path: '/' };
+    const signed = aws4.sign({ ...target, method, headers, body: body ?? '' }, credentials);
+    const entries = Object.entries(signed.headers ?? {}).map(([name, value]) => [name, `${value}`]);
+    return { ...request, headers: Object.fromEntries(entries) };
 }
 
 ;// CONCATENATED MODULE: ./src/probe/queues.ts
 
-/** Asks nodes whether their cluster has these partitioned queues. */
-function lookUpQueues(names, nodes, send, timeoutMs) {
-    const deadline = (0,probe_deadline/* startDeadline */.db)(timeoutMs);
-    return Promise.all(names.map((name) => Promise.all(nodes.map((node) => lookUpQueue(name, node, send, deadline)))));
+
+
+const CONNECTIONS_PER_NODE = 4;
+async function lookUpQueues(node, names, inputs, network) {
+    const answers = [];
+    const pending = names.values();
+    let noResponse;
+    async function work() {
+        const connection = network.connect(node);
+        for (const name of pending) {
+            if (noResponse) {
+                answers.push({ ...noResponse, name });
+                continue;
+            }
+            const request = await sign(createLookupRequest(node, name), inputs);
+            const result = await (0,deadline/* withDeadline */.NE)(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, request, deadline));
+            network.trace?.(result);
+            const answer = { name, node, ...parseLookup(result) };
+            answers.push(answer);
+            if (result.failure)
+                noResponse = answer;
+        }
+        connection.close();
+    }
+    await Promise.all(names.slice(0, CONNECTIONS_PER_NODE).map(work));
+    return answers;
 }
-async function lookUpQueue(name, node, send, deadline) {
-    const headers = {
+const createLookupRequest = (node, name) => ({
+    method: 'POST',
+    url: node.url,
+    headers: {
         'content-type': 'application/x-amz-json-1.0',
-        'user-agent': 'htfifo-gate',
         'x-amz-target': 'AmazonSQS.GetQueueAttributes',
-    };
-    const body = JSON.stringify({
-        QueueUrl: new URL(name, node.url),
-        AttributeNames: ['PartitionCount'],
-    });
-    try {
-        return parseQueueState(await send(node, { path: '', headers, body }, deadline));
+    },
+    body: JSON.stringify({ QueueUrl: new URL(name, node.url), AttributeNames: ['PartitionCount'] }),
+});
+const AUTH_ERROR = /MissingAuthenticationToken|InvalidClientTokenId|SignatureDoesNotMatch|IncompleteSignature|RequestTimeTooSkewed/;
+function parseLookup({ response, failure }) {
+    if (!response)
+        return { state: 'no-response', failure };
+    const { statusCode, body } = response;
+    const { Attributes, __type: type, message } = (0,http/* parseJsonFields */.Xy)(body);
+    if (statusCode === 200 && Attributes) {
+        const { PartitionCount: count } = (0,http/* fieldsOf */.Pf)(Attributes);
+        const isNumeric = typeof count === 'string' || typeof count === 'number';
+        return { state: isNumeric && Number(count) >= 2 ? 'partitioned' : 'not-partitioned' };
     }
-    catch {
-        return 'unknown'; // There was no answer, or none in JSON.
-    }
-}
-/** Finds out what a response says of a queue. */
-function parseQueueState({ statusCode, body }) {
-    const { Attributes, message } = JSON.parse(`${body}`);
-    if (statusCode === 200)
-        return Attributes?.PartitionCount > 1 ? 'partitioned' : 'not partitioned';
-    if (statusCode === 403)
-        return 'forbidden';
-    return message === 'queue does not exist' ? 'missing' : 'unknown';
+    if (message === 'queue does not exist')
+        return { state: 'missing' };
+    const text = typeof message === 'string' ? message : `${body}`.trim();
+    const as = (state) => ({ state, evidence: `HTTP ${statusCode} ${text}`.trim() });
+    if (statusCode === 403 && typeof type === 'string' && AUTH_ERROR.test(type))
+        return as('unauthorized');
+    return as(statusCode >= 500 ? 'unavailable' : 'unexpected-response');
 }
 
 ;// CONCATENATED MODULE: ./src/poll.ts
@@ -28495,32 +28794,50 @@ function parseQueueState({ statusCode, body }) {
 
 
 const POLL_INTERVAL_MS = 1_000;
-/** Polls the cluster until the step passes or `wait` runs out. */
-async function pollCluster(inputs, send, onRetry) {
-    const { peers, raft, timeoutMs, waitMs } = inputs;
-    (0,dns/* configureDns */._j)(peers.length, timeoutMs);
-    const endsAt = performance.now() + waitMs;
-    let members = [];
-    let hasSeenNotReady = false;
+const ELECTION_GRACE_MS = 5_000;
+const LOOKUP_INTERVAL_MS = 250;
+async function pollCluster(inputs, network, onPoll) {
+    (0,dns/* configureDns */._j)(inputs.peers.length, inputs.timeoutMs);
+    const endsAt = performance.now() + inputs.waitMs;
+    let history = NO_HISTORY;
     for (;;) {
-        const probed = [];
-        for (let wave = peers; wave.length > 0; wave = findUnprobedNodes(probed, members, inputs)) {
-            probed.push(...(await Promise.all(wave.map((node) => probeNode(node, inputs, send)))));
-            const reported = probed.flatMap(({ membership }) => membership.members);
-            if (reported.length > 0)
-                members = reported;
-        }
-        const evaluation = evaluate(probed, members, raft.mode);
-        hasSeenNotReady ||= evaluation.nodes.some(reportsNotReady);
-        const names = !hasSeenNotReady && hasOnlyOutages(evaluation) ? inputs.queues : [];
-        const answers = await lookUpQueues(names, evaluation.nodes.filter(model/* isReady */.i), send, timeoutMs);
-        const queues = names.map((name, index) => mergeAnswers(name, answers[index] ?? []));
+        const probed = await probeCluster(inputs, network, history);
+        const evaluation = evaluate(probed, inputs.raft.mode);
+        history = remember(history, probed, evaluation.nodes);
+        const queues = hasOnlyOutages(evaluation)
+            ? await confirmQueues(evaluation, inputs, network)
+            : [];
         const verdict = decide(evaluation, queues);
-        const remainingMs = endsAt - performance.now();
-        if (verdict.outcome !== 'failed' || remainingMs <= 0)
+        const willRetry = isWorthRetrying(verdict) && performance.now() < endsAt;
+        onPoll?.(verdict, willRetry);
+        if (!willRetry)
             return verdict;
-        onRetry?.(verdict, remainingMs);
         await (0,promises_.setTimeout)(POLL_INTERVAL_MS);
+    }
+}
+async function probeCluster(inputs, network, history) {
+    const probed = [];
+    let wave = inputs.peers;
+    for (let count = 0; count < model/* MAX_WAVES */.Wq && wave.length > 0; count++) {
+        const results = await Promise.all(wave.map((node) => probeNode(node, inputs, network)));
+        probed.push(...results.map((result) => recall(history, result)));
+        wave = planNextWave(probed, inputs);
+    }
+    return probed;
+}
+async function confirmQueues(evaluation, inputs, network) {
+    const endsAt = performance.now() + ELECTION_GRACE_MS;
+    let queues = inputs.queues.map((name) => ({ name, state: 'not-queried' }));
+    let names = inputs.queues;
+    let nodes = evaluation.nodes.filter(model/* isReady */.i_);
+    for (;;) {
+        const answers = await Promise.all(nodes.map((node) => lookUpQueues(node, names, inputs, network)));
+        queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers.flat()]);
+        names = (0,policy_queues/* findRetryable */.S2)(queues, evaluation);
+        nodes = nodes.filter((_, index) => answers[index]?.every(({ state }) => state !== 'no-response'));
+        if (names.length === 0 || nodes.length === 0 || performance.now() >= endsAt)
+            return queues;
+        await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
     }
 }
 
@@ -28531,27 +28848,45 @@ async function pollCluster(inputs, send, onRetry) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   L8: () => (/* binding */ toTimeoutError),
-/* harmony export */   a3: () => (/* binding */ formatDuration),
-/* harmony export */   db: () => (/* binding */ startDeadline)
+/* harmony export */   Ip: () => (/* binding */ startTimer),
+/* harmony export */   NE: () => (/* binding */ withDeadline),
+/* harmony export */   Pc: () => (/* binding */ toTimeoutFailure),
+/* harmony export */   Xg: () => (/* binding */ withClockPaused),
+/* harmony export */   tB: () => (/* binding */ now)
 /* harmony export */ });
-/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(835);
-
-/** Begins a time limit now. */
-function startDeadline(timeoutMs) {
-    const end = new AbortController();
-    setTimeout(() => end.abort(), timeoutMs).unref();
-    return { timeoutMs, signal: end.signal };
+let pausedMs = 0;
+const now = () => performance.now() - pausedMs;
+function withClockPaused(load) {
+    const startedAt = performance.now();
+    const result = load();
+    pausedMs += performance.now() - startedAt;
+    return result;
 }
-/** Says what did not happen before the time was over. */
-const toTimeoutError = (isConnected, timeoutMs) => isConnected
-    ? new _errors_js__WEBPACK_IMPORTED_MODULE_0__/* .ProbeError */ .B({ code: 'response-timeout', evidence: formatDuration(timeoutMs) })
-    : new _errors_js__WEBPACK_IMPORTED_MODULE_0__/* .ProbeError */ .B({
-        code: 'connect-failed',
-        evidence: `no connection within ${formatDuration(timeoutMs)}`,
-    });
-/** Writes a time as people do: `3s` or `500ms`. */
-const formatDuration = (ms) => ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`;
+function startTimer(delayMs, callback) {
+    const endsAt = now() + delayMs;
+    const check = () => {
+        if (now() >= endsAt)
+            callback();
+        else
+            timer = setTimeout(check, endsAt - now());
+    };
+    let timer = setTimeout(check, delayMs);
+    return () => clearTimeout(timer);
+}
+async function withDeadline(timeoutMs, work) {
+    const controller = new AbortController();
+    const cancel = startTimer(timeoutMs, () => controller.abort());
+    try {
+        return await work({ timeoutMs, signal: controller.signal });
+    }
+    finally {
+        cancel();
+    }
+}
+const toTimeoutFailure = (hasConnected, timeoutMs) => ({
+    code: hasConnected ? 'response-timeout' : 'connect-failed',
+    timeoutMs,
+});
 
 
 /***/ }),
@@ -28563,9 +28898,10 @@ const formatDuration = (ms) => ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`;
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
   _j: () => (/* binding */ configureDns),
-  $$: () => (/* binding */ lookupHost),
-  Bb: () => (/* binding */ lookupNode),
-  tG: () => (/* binding */ resolveAddress)
+  jr: () => (/* binding */ lookupAnyHost),
+  Dh: () => (/* binding */ lookupSingleHost),
+  tG: () => (/* binding */ resolveAddress),
+  ui: () => (/* binding */ stripBrackets)
 });
 
 ;// CONCATENATED MODULE: external "node:dns"
@@ -28579,49 +28915,31 @@ var errors = __nccwpck_require__(835);
 
 
 
-/** Prepares this process for asking many nodes, so that a slow lookup or a dead address does not delay the others. */
 function configureDns(nodeCount, timeoutMs) {
-    // A lookup that hangs holds a thread, and Node.js uses only half of its threads for lookups. Each node
-    // is looked up three times at once: for its health, for its members, and to recognize its machine. On a
-    // Node.js from before 22.18, this comes too late. Only the command may run on one.
     process.env.UV_THREADPOOL_SIZE ??= `${Math.max(32, 6 * nodeCount)}`;
-    // A silent name server is asked each second, until the time of the nodes is over. (Linux asks at most five
-    // times.) By default, it would hold this process for 10 s.
     process.env.RES_OPTIONS ??= `timeout:1 attempts:${Math.ceil(timeoutMs / 1_000)}`;
-    external_node_net_default().setDefaultAutoSelectFamily(true); // Some switch it off in NODE_OPTIONS.
-    // If a name has an IPv4 and an IPv6 address, each gets half of the time, and by default only 250 ms. With
-    // the extra millisecond, the limit of the node is over first, which is reported as a timeout.
+    external_node_net_default().setDefaultAutoSelectFamily(true);
     external_node_net_default().setDefaultAutoSelectFamilyAttemptTimeout(Math.ceil(timeoutMs / 2) + 1);
 }
-/** Looks up the host of a connection. */
-const lookupHost = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, all: true, order: 'ipv4first' }, callback);
-/** The same for a node without a front. Fails if its name stands for several machines: each could be another node. */
-const lookupNode = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
-    if (!error && !isOneHost(addresses)) {
-        const list = new Set(addresses.map(({ address }) => address));
-        error = new errors/* ProbeError */.B({ code: 'multiple-addresses', evidence: [...list].join(', ') });
+const lookupAnyHost = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, all: true, order: 'ipv4first' }, callback);
+const lookupSingleHost = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
+    if (!error && !isSingleHost(addresses)) {
+        const evidence = [...new Set(addresses.map(({ address }) => address))].join(', ');
+        error = new errors/* ProbeError */.B({ code: 'multiple-addresses', evidence });
     }
     callback(error, addresses);
 });
-/**
- * Finds out which machine a host name stands for, so that two names of one machine are recognized. It is
- * its IP address; or the name itself, if that is unknown here or stands for several machines.
- */
-function resolveAddress(host, signal) {
-    const name = host.replace(/[[\]]/g, ''); // A URL has brackets around an IPv6 address.
+function resolveAddress(hostname, signal) {
     return new Promise((resolve) => {
         signal.addEventListener('abort', () => resolve(undefined));
-        (0,external_node_dns_namespaceObject.lookup)(name, { all: true, order: 'ipv4first' }, (_error, addresses = []) => {
-            const [first] = addresses;
-            resolve(first && isOneHost(addresses) ? first.address : undefined);
-        });
+        (0,external_node_dns_namespaceObject.lookup)(stripBrackets(hostname), { all: true, order: 'ipv4first' }, (_error, addresses = []) => resolve(isSingleHost(addresses) ? addresses[0]?.address : undefined));
     });
 }
-/** A machine may have an IPv4 and an IPv6 address, and an address may be listed twice. */
-function isOneHost(addresses) {
-    const hosts = new Set(addresses.map(({ address }) => address));
+const stripBrackets = (hostname) => hostname.replace(/[[\]]/g, '');
+function isSingleHost(addresses) {
+    const distinct = new Set(addresses.map(({ address }) => address));
     const families = new Set(addresses.map(({ family }) => family));
-    return hosts.size === families.size;
+    return distinct.size === families.size;
 }
 
 
@@ -28634,7 +28952,6 @@ function isOneHost(addresses) {
 /* harmony export */   B: () => (/* binding */ ProbeError),
 /* harmony export */   f: () => (/* binding */ classifyError)
 /* harmony export */ });
-/** Carries an already classified failure through an API that only passes errors. */
 class ProbeError extends Error {
     failure;
     constructor(failure) {
@@ -28642,22 +28959,19 @@ class ProbeError extends Error {
         this.failure = failure;
     }
 }
-/** Matched against an error's code and message. The first match wins. */
 const PATTERNS = [
     [/ECONNREFUSED/, 'refused'],
-    [/ECONNRESET|EPIPE/, 'reset'],
+    [/ECONNRESET|EPIPE|UND_ERR_SOCKET/, 'reset'],
     [/EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'connect-failed'],
     [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
     [/wrong.version/i, 'expects-http'],
     [/HPE_/, 'not-http'],
     [/CERT|UNABLE_TO/, 'bad-certificate'],
 ];
-/** Maps any network error to a failure. */
 function classifyError(error) {
     if (error instanceof ProbeError)
         return error.failure;
     const { errors, cause, code, message } = error;
-    // Node.js aggregates the errors of a host's addresses, and undici wraps errors in vaguer ones.
     const inner = errors?.[0] ?? cause;
     if (inner)
         return classifyError(inner);
@@ -28668,80 +28982,90 @@ function classifyError(error) {
 
 /***/ }),
 
-/***/ 7198:
+/***/ 7440:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  YK: () => (/* binding */ MAX_BODY_BYTES),
-  x8: () => (/* binding */ readBody),
-  vh: () => (/* binding */ sendDirectly)
-});
-
-;// CONCATENATED MODULE: external "node:events"
-const external_node_events_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:events");
-// EXTERNAL MODULE: external "node:http"
-var external_node_http_ = __nccwpck_require__(7067);
-var external_node_http_default = /*#__PURE__*/__nccwpck_require__.n(external_node_http_);
-// EXTERNAL MODULE: external "node:https"
-var external_node_https_ = __nccwpck_require__(4708);
-var external_node_https_default = /*#__PURE__*/__nccwpck_require__.n(external_node_https_);
-// EXTERNAL MODULE: ./src/model.ts
-var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/probe/deadline.ts
-var probe_deadline = __nccwpck_require__(4304);
-// EXTERNAL MODULE: ./src/probe/dns.ts + 1 modules
-var dns = __nccwpck_require__(9257);
-;// CONCATENATED MODULE: ./src/probe/http.ts
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   F9: () => (/* binding */ connectDirectly),
+/* harmony export */   Pf: () => (/* binding */ fieldsOf),
+/* harmony export */   Xy: () => (/* binding */ parseJsonFields),
+/* harmony export */   YK: () => (/* binding */ MAX_BODY_BYTES),
+/* harmony export */   cv: () => (/* binding */ exchange),
+/* harmony export */   xO: () => (/* binding */ isGatewayError)
+/* harmony export */ });
+/* unused harmony export readBody */
+/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8474);
+/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_events__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7067);
+/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__nccwpck_require__.n(node_http__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(182);
+/* harmony import */ var _deadline_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4304);
+/* harmony import */ var _dns_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9257);
+/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(835);
 
 
 
 
 
 
-/** What elastickv answers to the gate is far shorter. */
 const MAX_BODY_BYTES = 1_024;
-/** Sends it to the node itself, over a connection of its own. Follows no redirect. */
-const sendDirectly = async (node, { path, headers, body }, deadline) => {
-    const url = new URL(path, node.url);
-    const client = url.protocol === 'https:' ? (external_node_https_default()) : (external_node_http_default());
-    const request = client.request(url, {
-        method: body ? 'POST' : 'GET',
-        headers,
-        agent: false,
-        lookup: (0,model/* isBehindReverseProxy */.j)(node) ? dns/* lookupHost */.$$ : dns/* lookupNode */.Bb,
-        signal: deadline.signal,
-    });
-    let isConnected = false;
-    request.once('socket', (socket) => {
-        socket.once('connect', () => {
-            isConnected = true;
+const isGatewayError = (statusCode) => [502, 503, 504].includes(statusCode);
+async function exchange(connection, request, deadline) {
+    const headers = { ...request.headers, 'user-agent': 'htfifo-gate' };
+    const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .classifyError */ .f)(error) }));
+    await new Promise((resolve) => process.nextTick(resolve));
+    const startedAt = (0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .now */ .tB)();
+    const result = await pending;
+    const { method, url } = request;
+    const durationMs = Math.round((0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .now */ .tB)() - startedAt);
+    return { method, url: url.href, proxy: connection.proxy, durationMs, ...result };
+}
+const loadHttps = () => (0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .withClockPaused */ .Xg)(() => process.getBuiltinModule('node:https'));
+const connectDirectly = (node) => {
+    const client = node.url.protocol === 'https:' ? loadHttps() : (node_http__WEBPACK_IMPORTED_MODULE_1___default());
+    const lookup = (0,_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isBehindReverseProxy */ .jI)(node) ? _dns_js__WEBPACK_IMPORTED_MODULE_3__/* .lookupAnyHost */ .jr : _dns_js__WEBPACK_IMPORTED_MODULE_3__/* .lookupSingleHost */ .Dh;
+    const agent = new client.Agent({ keepAlive: true });
+    let hasConnected = false;
+    async function send({ method, url, headers, body }, { signal, timeoutMs }) {
+        const request = client.request(url, { method, headers, agent, lookup, signal });
+        request.once('socket', (socket) => {
+            hasConnected = !socket.connecting;
+            if (!hasConnected)
+                socket.once('connect', () => {
+                    hasConnected = true;
+                });
         });
-    });
-    request.end(body);
-    try {
-        const [response] = await (0,external_node_events_namespaceObject.once)(request, 'response');
-        const { statusCode, headers } = response;
-        const body = await readBody(response, MAX_BODY_BYTES);
-        return { statusCode, location: headers.location, body, isProxied: false };
+        request.end(body);
+        try {
+            const [response] = (await (0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'response'));
+            const { statusCode = 0, headers } = response;
+            const body = await readBody(response);
+            return { statusCode, location: headers.location, body, mayBeFromProxy: false };
+        }
+        catch (error) {
+            throw signal.aborted ? new _errors_js__WEBPACK_IMPORTED_MODULE_4__/* .ProbeError */ .B((0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .toTimeoutFailure */ .Pc)(hasConnected, timeoutMs)) : error;
+        }
     }
-    catch (error) {
-        if (deadline.signal.aborted)
-            throw (0,probe_deadline/* toTimeoutError */.L8)(isConnected, deadline.timeoutMs);
-        throw error;
-    }
+    return { send, close: () => agent.destroy() };
 };
-/** Reads a body, and stops once it is longer than it may be. So what comes back may be too long, and cut off. */
-async function readBody(body, maxBytes) {
-    let bytes = Buffer.alloc(0);
-    for await (const chunk of body) {
-        bytes = Buffer.concat([bytes, chunk]);
-        if (bytes.length > maxBytes)
+async function readBody(stream) {
+    let body = Buffer.alloc(0);
+    for await (const chunk of stream) {
+        body = Buffer.concat([body, chunk], Math.min(body.length + chunk.length, MAX_BODY_BYTES + 1));
+        if (body.length > MAX_BODY_BYTES)
             break;
     }
-    return bytes;
+    return body;
 }
+function parseJsonFields(body) {
+    try {
+        return fieldsOf(JSON.parse(`${body}`.trim()));
+    }
+    catch {
+        return {};
+    }
+}
+const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 
 
 /***/ }),
@@ -28750,20 +29074,17 @@ async function readBody(body, maxBytes) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   K9: () => (/* binding */ findWarning),
-/* harmony export */   Qb: () => (/* binding */ explainWarning),
-/* harmony export */   vS: () => (/* binding */ explainFailures),
-/* harmony export */   wn: () => (/* binding */ groupByCause)
+/* harmony export */   T: () => (/* binding */ advise),
+/* harmony export */   j: () => (/* binding */ sortFailing)
 /* harmony export */ });
-/* unused harmony exports describeFailure, describeWarning */
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(182);
 /* harmony import */ var _policy_failures_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1723);
-/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5446);
-/* harmony import */ var _probe_deadline_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4304);
-/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2011);
-/* harmony import */ var _messages_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3020);
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(2822);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(5655);
+/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3501);
+/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(301);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7999);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2822);
+/* harmony import */ var _queue_messages_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9854);
+/* harmony import */ var _remediations_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(6470);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(5655);
 
 
 
@@ -28772,103 +29093,251 @@ async function readBody(body, maxBytes) {
 
 
 
-/** Picks the message about unverified membership, if one applies. */
-function findWarning({ nodes, discovery, clusterFailure, }) {
-    const raftFailure = nodes[0]?.membership.failure;
-    if (clusterFailure)
-        return { ...raftFailure, ...clusterFailure };
-    const isUp = nodes.some(_model_js__WEBPACK_IMPORTED_MODULE_3__/* .isReady */ .i) && nodes.every(({ failure }) => !failure || (0,_policy_failures_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'outage');
-    if (discovery !== 'unavailable' || !isUp)
-        return undefined;
-    return {
-        ...raftFailure,
-        code: new Set(nodes.map(_policy_identity_js__WEBPACK_IMPORTED_MODULE_4__/* .endpointOf */ .X5)).size > 1 ? 'only-list' : 'only-runner',
-    };
+const ORDER = Object.keys(_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .REMEDIATIONS */ .bs);
+function sortFailing(nodes) {
+    const rankOf = ({ failure }) => ORDER.indexOf(failure?.code ?? '');
+    return nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b));
 }
-/** Says what was seen of a failure. Goes on after the address of a node, as in "refused the connection". */
-const describeFailure = (failure) => (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MESSAGES */ .n[failure.code].seen, collectEvidence(failure));
-/** Says in a sentence what is not certain about the cluster. */
-const describeWarning = (warning) => (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBERSHIP_MESSAGES */ .u[warning.code].seen, collectEvidence(warning));
-const collectEvidence = ({ evidence = '', members, cause }) => ({
-    evidence: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(shorten(members?.map(({ id, host }) => `${id} at ${host}`).join(', ') ?? evidence)),
-    cause: cause ? describeFailure(cause) : '',
-});
-/** Says what is not certain about the cluster, and what to do first. */
-const explainWarning = (warning) => `${describeWarning(warning)} ${(0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBERSHIP_MESSAGES */ .u[warning.code].first, {})}`;
-/** Groups the nodes by the code of their failure, in the order in which people should act. */
-function groupByCause(nodes) {
-    const groups = Object.keys(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MESSAGES */ .n).map((code) => [
-        code,
-        nodes.filter(({ failure }) => failure?.code === code),
-    ]);
-    return groups.filter(([, group]) => group.length > 0);
+function advise(verdict, context) {
+    const byCode = (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$z)(sortFailing(verdict.nodes), ({ failure }) => failure?.code);
+    return [
+        ...[...byCode].flatMap(([code, nodes]) => code ? `${describeGroup(nodes)} ${_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .REMEDIATIONS */ .bs[code](context, nodes)}` : []),
+        ...adviseOnCluster(verdict, context),
+        ...(0,_queue_messages_js__WEBPACK_IMPORTED_MODULE_3__/* .explainQueues */ .a)(verdict, context),
+        ...suggestWait(verdict, context),
+    ];
 }
-/** Explains each failure: which nodes have it, what was seen, and the first step. */
-function explainFailures(nodes, inputs) {
-    return groupByCause(nodes).map(([cause, group]) => {
-        // What was seen may differ from node to node, for example by an HTTP status.
-        const nodesBySeen = new Map();
-        for (const node of group) {
-            const seen = node.failure ? describeFailure(node.failure) : '';
-            nodesBySeen.set(seen, [...(nodesBySeen.get(seen) ?? []), node]);
-        }
-        const sentences = [...nodesBySeen].map(([seen, nodes]) => `${(0,_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameEach */ .zu)(nodes)} ${seen}.`);
-        return [...sentences, (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MESSAGES */ .n[cause].first, collectFacts(group, inputs))].join(' ');
+function describeGroup(nodes) {
+    const groups = [...(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$z)(nodes, (node) => (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(node).label + (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .detailOf */ .Rw)(node)).values()];
+    const sentences = groups.slice(0, 3).map((group) => {
+        const [first] = group;
+        return `**${(0,_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNodes */ .db)(group)} ${(0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(first).predicate(group.length)}.** ${(0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .detailOf */ .Rw)(first)}.`;
     });
+    if (groups.length > 3)
+        sentences.push('The table shows more nodes with this failure.');
+    return sentences.join(' ');
 }
-/** What the first step for a group of nodes may mention: names, and lines to paste. */
-function collectFacts(nodes, { timeoutMs }) {
-    const hosts = nodes.map(({ url }) => url.hostname);
-    const addresses = nodes.map(({ url }) => (0,_names_js__WEBPACK_IMPORTED_MODULE_7__/* .addressWithPort */ .s$)(url));
-    // The line replaces the setting of the runner, so it has to contain that.
-    const known = (process.env.no_proxy || process.env.NO_PROXY || '').split(',').filter(Boolean);
-    return {
-        hosts: [...new Set(hosts)].map(_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD).join(', '),
-        httpAddresses: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(addresses.map((address) => `http://${address}`).join(', ')),
-        httpsAddresses: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(addresses.map((address) => `https://${address}`).join(', ')),
-        noProxy: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(`no_proxy: ${[...known, ...hosts].join()}`),
-        // If port 9324 was asked, and failed, nobody is told to try it.
-        usualSqsPort: nodes.some(({ url }) => url.port === '9324') ? '' : ', which is usually 9324',
-        longerTimeout: (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .describeSetting */ .w)('timeout', (0,_probe_deadline_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(3 * timeoutMs)),
-    };
+function adviseOnCluster({ clusterFailure }, context) {
+    if (!clusterFailure)
+        return [];
+    const { problem, remediation } = _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code];
+    return [
+        `**${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .upperFirst */ .Zb)(problem)}.** ${(0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .describeClusterFailure */ .mY)(clusterFailure)}. ${remediation(context)}`,
+    ];
 }
-/** Cuts what is longer than a line or two, such as the members of a large cluster. */
-const shorten = (text) => (text.length > 200 ? `${text.slice(0, 199)}…` : text);
+function suggestWait({ outcome, nodes }, context) {
+    const { timeoutMs, waitMs } = context.inputs;
+    const hasOutage = nodes.some(({ failure }) => (0,_policy_failures_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'outage');
+    if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
+        return [];
+    return [
+        `**The gate polled only once.** ${(0,_context_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'wait', (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(timeoutMs))}.`,
+    ];
+}
 
 
 /***/ }),
 
-/***/ 2011:
+/***/ 3501:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   G: () => (/* binding */ fill),
-/* harmony export */   w: () => (/* binding */ describeSetting)
+/* harmony export */   OI: () => (/* binding */ describeScope),
+/* harmony export */   On: () => (/* binding */ CLUSTER_MESSAGES),
+/* harmony export */   mY: () => (/* binding */ describeClusterFailure),
+/* harmony export */   wh: () => (/* binding */ describeMembership)
 /* harmony export */ });
-/* harmony import */ var _log_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6472);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _policy_failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1723);
+/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5446);
+/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(301);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2822);
+
+
+
+
+
+const CLUSTER_MESSAGES = {
+    'unprobed-members': {
+        problem: 'the cluster has more members than were probed',
+        detail: (members) => `Could not match every member to a probed node: ${members}`,
+        remediation: (context) => `List every member in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
+    },
+    'single-node': {
+        problem: 'the cluster may have more nodes',
+        detail: () => 'Only one node is listed, and it could be a load balancer in front of others',
+        remediation: (context) => `List every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+    },
+    'discovery-incomplete': {
+        problem: 'discovery kept finding new members',
+        detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
+        remediation: (context) => `List every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}, so that all are probed in the first wave.`,
+    },
+    'too-many-nodes': {
+        problem: 'the cluster exceeds the limit of 1,000 nodes',
+        detail: () => 'The Raft ports reported over 1,000 nodes, or a member list over 1 MiB',
+        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} and set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+    },
+};
+const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameMembers */ .PZ)(members, limit));
+function describeScope({ nodes, discovery }, context) {
+    const peers = (0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers');
+    if (discovery === 'members') {
+        const discovered = nodes.filter(({ isListed }) => !isListed);
+        const pronoun = discovered.length === 1 ? 'it' : 'them';
+        return discovered.length > 0
+            ? `The cluster also reported ${(0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers}, so that the gate doesn't depend on discovery.`
+            : '';
+    }
+    const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(_policy_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .isLoopback */ .U9);
+    return mayBeTunnel
+        ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
+        : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`;
+}
+function describeMembership({ nodes, discovery, clusterFailure }) {
+    const hasMismatch = nodes.some(({ failure }) => (0,_policy_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .kindOf */ .I)(failure) === 'membership');
+    if (clusterFailure || hasMismatch)
+        return 'membership check failed';
+    return {
+        members: 'membership verified',
+        'count-only': 'membership verified by count only',
+        unavailable: 'membership not verified',
+        off: 'membership check off',
+    }[discovery];
+}
+
+
+/***/ }),
+
+/***/ 301:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   hF: () => (/* binding */ input),
+/* harmony export */   l7: () => (/* binding */ runbook),
+/* harmony export */   yI: () => (/* binding */ readContext)
+/* harmony export */ });
+/* unused harmony export RUNBOOK_SECTIONS */
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
 
-
-/** Replaces each word in braces by the fact of that name, and {raft-port: none} by how people write that setting here. */
-function fill(text, facts) {
-    return text.replace(/\{([\w-]+)(?:: (.+?))?\}/g, (_, name, value) => {
-        if (value)
-            return describeSetting(name, value);
-        const fact = name === 'runbook' ? findRunbook() : facts[name];
-        if (fact === undefined)
-            throw new Error(`There is no fact called ${name}.`);
-        return fact;
-    });
-}
-/** Writes an input as in a workflow, or as an option of the command. */
-const describeSetting = (name, value) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .quote */ .hD)((0,_log_js__WEBPACK_IMPORTED_MODULE_1__/* .isOnGitHub */ .ll)() ? `${name}: ${value}` : `--${name} ${value}`);
-/** Finds the newest runbook: on the server and in the repository that this action comes from, if the runner names them. */
-function findRunbook() {
-    const { GITHUB_SERVER_URL, GITHUB_ACTION_REPOSITORY } = process.env;
+function readContext(inputs, { isCli }) {
+    const { GITHUB_SERVER_URL, GITHUB_ACTION_REPOSITORY, no_proxy, NO_PROXY } = process.env;
     const repository = GITHUB_ACTION_REPOSITORY
         ? `${GITHUB_SERVER_URL}/${GITHUB_ACTION_REPOSITORY}`
         : 'https://github.com/your-org/htfifo-gate';
-    return `${repository}/blob/v1/RUNBOOK.md`;
+    const noProxy = (no_proxy || NO_PROXY || '').split(',').filter(Boolean);
+    return { inputs, isCli, runbookUrl: `${repository}/blob/v1/RUNBOOK.md`, noProxy };
+}
+function input({ isCli }, name, value) {
+    if (name === 'peers' && isCli)
+        return 'the node list';
+    const label = isCli ? `--${name}` : name;
+    return (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(value ? `${label}${isCli ? '' : ':'} ${value}` : label);
+}
+const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
+    'a-node-is-too-old',
+    'a-node-is-down',
+    'restart-or-upgrade-nodes',
+    'a-node-is-not-in-the-cluster',
+    'elastickv-refuses-to-create-the-queue',
+    'a-queue-loses-or-repeats-messages',
+]));
+const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section})`;
+
+
+/***/ }),
+
+/***/ 7999:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Ic: () => (/* binding */ describeFailure),
+/* harmony export */   Rw: () => (/* binding */ detailOf),
+/* harmony export */   c2: () => (/* binding */ statusOf)
+/* harmony export */ });
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2822);
+/* harmony import */ var _statuses_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9534);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5655);
+
+
+
+const lacksCapability = ({ evidence, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Does not advertise ${evidence}`;
+const refused = () => 'Connection refused';
+const reset = () => 'Connection closed before a complete response';
+const unresolved = () => 'Host name does not resolve';
+const httpStatus = ({ evidence }) => evidence;
+const viaProxy = ({ evidence, timeout }) => timeout ? `No response through the proxy within ${timeout}` : `Through the proxy, got ${evidence}`;
+const DESCRIPTIONS = {
+    'too-old': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
+    'too-old-image': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
+    'missing-capability': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.missingCapability, lacksCapability],
+    unhealthy: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unhealthy, () => 'Reported a status other than `ok`'],
+    'down-after-not-ready': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, ({ cause }) => cause],
+    refused: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
+    'all-refused': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, refused],
+    'tunnel-refused': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
+    'sqs-port-closed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notServingSqs, () => 'Connection refused, but the Raft port answers'],
+    reset: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
+    'tunnel-reset': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
+    'server-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, httpStatus],
+    'down-behind-proxy': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, viaProxy],
+    'not-a-member': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, ({ cause }) => `${cause}, and not reported as a cluster member`],
+    'response-timeout': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
+        ({ timeout }) => `Connected, but no complete response within ${timeout}`,
+    ],
+    'connect-failed': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
+        ({ evidence, timeout }) => timeout ? `No connection within ${timeout}` : `No connection: ${evidence}`,
+    ],
+    'multiple-addresses': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
+        ({ evidence }) => `Host name resolves to several addresses: ${evidence}`,
+    ],
+    'dns-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
+    'member-dns-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
+    'expects-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, () => 'The port does not speak TLS'],
+    'not-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, () => 'The port does not speak HTTP/1.1'],
+    'bad-certificate': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
+        ({ evidence }) => `TLS certificate rejected: ${evidence}`,
+    ],
+    'proxy-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ evidence }) => `Proxy error: ${evidence}`],
+    'proxy-upstream-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, viaProxy],
+    'request-failed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ evidence }) => `Request failed: ${evidence}`],
+    'expects-https': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, () => 'HTTP 400, because the port expects HTTPS'],
+    'https-redirect': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, ({ evidence }) => `Redirects to ${evidence}`],
+    'login-required': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
+    'unexpected-status': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
+    'invalid-body': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse, () => 'HTTP 200, but not JSON with a capability list'],
+    'oversized-body': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse, () => 'HTTP 200, but larger than 1,024 bytes'],
+    'membership-mismatch': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
+        ({ members }) => `Reports only ${members} as members`,
+    ],
+    'raft-unavailable': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
+        ({ evidence, cause }) => `No member list from Raft port ${evidence}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .lowerFirst */ .oZ)(cause)}`,
+    ],
+};
+function statusOf({ failure, earlierFailure }) {
+    if (!failure)
+        return _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.ready;
+    if (failure.code === 'down-after-not-ready' && earlierFailure)
+        return (0,_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .nowDown */ .Z)(DESCRIPTIONS[earlierFailure.code][0]);
+    return DESCRIPTIONS[failure.code][0];
+}
+const detailOf = (node) => node.failure ? describeFailure(node.failure, node) : '';
+function describeFailure(failure, node, showsBody = Boolean) {
+    const { code, evidence = '', members = [], cause, timeoutMs, body = '' } = failure;
+    const detail = DESCRIPTIONS[code][1]({
+        evidence: /^(HTTP )?\d+$/.test(evidence) ? evidence : (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(evidence),
+        members: (0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(members, 2),
+        cause: cause ? describeFailure(cause, node, showsBody) : '',
+        timeout: timeoutMs ? (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(timeoutMs) : '',
+        isLegacy: node?.health.status === 'legacy',
+    });
+    return showsBody(body) ? `${detail}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(body)}` : detail;
 }
 
 
@@ -28878,264 +29347,49 @@ function findRunbook() {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   B: () => (/* binding */ findState),
+/* harmony export */   e: () => (/* binding */ summarize),
 /* harmony export */   m: () => (/* binding */ writeHeadline)
 /* harmony export */ });
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(182);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2296);
-/* harmony import */ var _messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3020);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2296);
+/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3501);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7999);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2822);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5655);
 
 
 
-/** Says in a line how the nodes are, such as "1 of 3 nodes ready for partitioned FIFO queues, 1 too old, 1 down". */
+
+
+
 function writeHeadline(verdict, capability) {
-    const { nodes, discovery, clusterFailure } = verdict;
-    const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isReady */ .i).length;
-    const total = `${nodes.length} ${discovery !== 'members' ? 'listed node' : 'node'}${nodes.length === 1 ? '' : 's'}`;
-    // Nodes that could not be asked may well be ready, so this does not say that none is.
-    if (readyCount === 0)
-        return `Of ${total}: ${countStates(nodes)}`;
-    const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : capability;
-    const summary = `${readyCount} of ${total} ready for ${purpose}`;
-    if (readyCount < nodes.length)
-        return `${summary}, ${countStates(nodes)}`;
-    // All nodes are ready, but one may be in a separate cluster, or the cluster may have more.
-    const [code] = (0,_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .groupByCause */ .wn)(nodes)[0] ?? [];
-    const { but } = (code && _messages_js__WEBPACK_IMPORTED_MODULE_1__/* .MESSAGES */ .n[code]) ?? (clusterFailure && _messages_js__WEBPACK_IMPORTED_MODULE_1__/* .MEMBERSHIP_MESSAGES */ .u[clusterFailure.code]) ?? {};
-    return but ? `${summary}, but ${but}` : summary;
+    if (verdict.outcome !== 'passed-with-warning')
+        return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`;
+    const outages = groupByStatus(verdict.nodes).map((group) => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(group.map(_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et), 2)} ${(0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).predicate(group.length)}`);
+    return `Passed with a warning: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(outages)}, but the queues already exist (${countReady(verdict)})`;
 }
-/** The state of a node in a few words. */
-const findState = ({ failure }) => failure ? _messages_js__WEBPACK_IMPORTED_MODULE_1__/* .MESSAGES */ .n[failure.code].state : 'ready';
-/** Counts the nodes in each state, but not those that are ready. */
-function countStates(nodes) {
-    const others = nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isReady */ .i)(node));
-    const states = new Set((0,_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .groupByCause */ .wn)(others).map(([code]) => _messages_js__WEBPACK_IMPORTED_MODULE_1__/* .MESSAGES */ .n[code].state));
-    return [...states]
-        .map((state) => `${others.filter((node) => findState(node) === state).length} ${state}`)
-        .join(', ');
+function summarize(verdict, capability) {
+    const { nodes, clusterFailure } = verdict;
+    const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``;
+    const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).count(group.length));
+    const membershipFailures = nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) && node.failure).length;
+    const problem = clusterFailure
+        ? _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem
+        : membershipFailures > 0 && `${membershipFailures} failed the membership check`;
+    return [
+        `${countReady(verdict)} for ${purpose}`,
+        counts.length > 0 ? ` (${counts.join(', ')})` : '',
+        problem ? `, ${counts.length > 0 ? 'and' : 'but'} ${problem}` : '',
+    ].join('');
 }
-
-
-/***/ }),
-
-/***/ 6472:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Rm: () => (/* binding */ log),
-/* harmony export */   ll: () => (/* binding */ isOnGitHub),
-/* harmony export */   uH: () => (/* binding */ setOutput)
-/* harmony export */ });
-/* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1210);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5655);
-
-
-/** Only GitHub's runner reads outputs and annotations. Anywhere else, the log is plain text. */
-const isOnGitHub = () => Boolean(process.env.GITHUB_OUTPUT);
-/** Writes text to the log, and keeps each of its lines from being a command of a CI system. */
-function log(text) {
-    for (const line of text.split('\n'))
-        _actions_core__WEBPACK_IMPORTED_MODULE_0__/* .info */ .pq((0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .toLine */ .S5)(line));
+function countReady({ nodes, discovery }) {
+    const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
+    const noun = `${discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`;
+    return `${readyCount} of ${nodes.length} ${noun} ${readyCount === 0 ? 'confirmed ready' : 'ready'}`;
 }
-/** Sets an output of the step, if there is one. */
-function setOutput(name, value) {
-    if (isOnGitHub())
-        _actions_core__WEBPACK_IMPORTED_MODULE_0__/* .setOutput */ .uH(name, value);
-}
-
-
-/***/ }),
-
-/***/ 3020:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   n: () => (/* binding */ MESSAGES),
-/* harmony export */   u: () => (/* binding */ MEMBERSHIP_MESSAGES)
-/* harmony export */ });
-const RUNS_OLD_VERSION = 'runs an elastickv from before 5 May 2026, which loses the messages of partitioned queues';
-const READ_LOG = 'On {hosts}, check whether elastickv is running, and read its log. What to do next: {runbook}#a-node-is-down';
-// Without the brackets in [-], grep would also find itself.
-const SHOW_ADDRESS = `this prints where elastickv listens: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
-   - If it is another port, write that into \`peers\`, as in \`kv01:9400\`.
-   - If it is the address that was asked, elastickv is probably still loading its data: wait a few minutes.
-   - If it is \`localhost\` or \`127.0.0.1\`, only the machine itself can ask elastickv there, and that flag has to change: {runbook}#a-node-is-down`;
-/**
- * All causes of failure, in the order in which people should act: first what may lose messages, then what is
- * down, because no other node may be restarted before that, then what is too old, then what could not be
- * asked, and last what may only be a wrong input.
- *
- * Words in braces are replaced. In `seen`, that is {evidence} and {cause}. In `first`, it is {runbook}, the facts
- * that `collectFacts` returns, and settings such as {raft-port: none}.
- */
-const MESSAGES = {
-    'membership-mismatch': {
-        state: 'ready, but in a separate cluster',
-        but: 'they do not form one cluster',
-        seen: 'is in a cluster that consists only of {evidence}',
-        first: 'Do not restart or replace any node yet: each part may have messages that the other lacks. If `peers` mixes two clusters, such as staging and production, give each of them a step of its own. Otherwise, read {runbook}#a-node-is-not-in-the-cluster',
-    },
-    unhealthy: {
-        state: 'unhealthy',
-        seen: 'says that its status is {evidence}',
-        first: 'Read the log of elastickv on {hosts}. What to do next: {runbook}#a-node-is-down',
-    },
-    'not-a-member': {
-        state: 'down or removed',
-        seen: '{cause}. It is not among the members of the cluster, which are {evidence}',
-        first: 'If somebody has removed it from the cluster on purpose, take it out of `peers`. If you are not sure, leave it there, and read {runbook}#a-node-is-not-in-the-cluster',
-    },
-    refused: {
-        state: 'down',
-        seen: 'refused the connection: nothing is listening on that port',
-        first: READ_LOG,
-    },
-    'all-refused': {
-        state: 'not answering',
-        seen: 'refused the connection: nothing is listening on that port',
-        first: `Probably, elastickv listens on another port. On one of these machines, ${SHOW_ADDRESS}
-   - If there is nothing, elastickv is down: {runbook}#a-node-is-down`,
-    },
-    'sqs-port-closed': {
-        state: 'not serving SQS',
-        seen: 'refused the connection. elastickv is running on that machine, but does not listen on that port',
-        first: `On {hosts}, ${SHOW_ADDRESS}
-   - If there is nothing, it was started without that flag: {runbook}#a-node-is-down`,
-    },
-    'tunnel-refused': {
-        state: 'down',
-        seen: 'refused the connection: nothing is listening on that port of this runner',
-        first: 'Check the step before this one, which should open the SSH tunnel to the node, or start the node itself. If it has started a node, read the log of that.',
-    },
-    reset: {
-        state: 'not answering',
-        seen: 'closed the connection without an answer',
-        first: READ_LOG,
-    },
-    'tunnel-reset': {
-        state: 'not answering',
-        seen: 'closed the connection without an answer',
-        first: 'Probably, this is an SSH tunnel, and nothing is listening at its other end. In the step that opens it, compare host and port with the `--sqsAddress` flag of elastickv on that node. If they are right, the node is down: {runbook}#a-node-is-down',
-    },
-    'response-timeout': {
-        state: 'not answering',
-        seen: 'accepted the connection, but gave no answer within {evidence}',
-        first: 'Read the log of elastickv on {hosts}. If the node is well, but far away, give it more time: {longerTimeout}. What to do next: {runbook}#a-node-is-down',
-    },
-    'connect-failed': {
-        state: 'not reached',
-        seen: 'could not be reached: {evidence}',
-        first: 'Check whether {hosts} is up. If it is, look for a firewall between that machine and this runner. What to do next: {runbook}#a-node-is-down',
-    },
-    'server-error': {
-        state: 'probably down',
-        seen: 'answered {evidence}, which does not come from elastickv',
-        first: 'Probably, a load balancer or a reverse proxy answered, because the node behind it is down. Find out which machine that is, check there whether elastickv is running, and read its log. What to do next: {runbook}#a-node-is-down',
-    },
-    'too-old': {
-        state: 'too old',
-        seen: RUNS_OLD_VERSION,
-        first: 'If the cluster has no queue with a `PartitionCount` yet, upgrade elastickv on {hosts}: one node at a time, and only while all other nodes are up. If it has one, or if you are not sure, first read {runbook}#a-node-is-too-old',
-    },
-    'too-old-image': {
-        state: 'too old',
-        seen: RUNS_OLD_VERSION,
-        first: 'If this is the test of an image, do not deploy that image. If it is a tunnel to a node in use, read {runbook}#a-node-is-too-old',
-    },
-    'multiple-addresses': {
-        state: 'not asked (several machines)',
-        seen: 'is the name of several machines: {evidence}',
-        first: 'In `peers`, list each node by itself, not a load balancer or a common name.',
-    },
-    'dns-error': {
-        state: 'not asked (unknown name)',
-        seen: 'could not be looked up: this runner does not know the name',
-        first: 'Check how the name is spelled in `peers`. If it is right, connect this runner to the network that knows the name, for example by a VPN, or write the IP address.',
-    },
-    'member-dns-error': {
-        state: 'not asked (unknown name)',
-        seen: 'could not be looked up: only the cluster knows the name',
-        first: 'Add this node to `peers`, by a name or an IP address that this runner knows.',
-    },
-    'expects-http': {
-        state: 'not asked (http, not https)',
-        seen: 'speaks http, not https',
-        first: 'In `peers`, write {httpAddresses}.',
-    },
-    'expects-https': {
-        state: 'not asked (https, not http)',
-        seen: 'speaks https, not http',
-        first: 'In `peers`, write {httpsAddresses}.',
-    },
-    'https-redirect': {
-        state: 'not asked (https, not http)',
-        seen: 'redirects to https: {evidence}',
-        first: 'In `peers`, write that `https` address.',
-    },
-    'not-http': {
-        state: 'not asked (wrong port)',
-        seen: 'speaks another protocol than http on that port, probably that of Raft',
-        first: 'In `peers`, write the port from the `--sqsAddress` flag of elastickv{usualSqsPort}.',
-    },
-    'bad-certificate': {
-        state: 'not asked (certificate)',
-        seen: 'has a certificate that this runner does not accept: {evidence}',
-        first: 'If your own certificate authority has signed it, store the certificate of that authority on the runner, and set `NODE_EXTRA_CA_CERTS: /path/to/that/file.pem` in the `env` of this step. Otherwise, check whether the certificate is still valid, and whether it is for the name in `peers`.',
-    },
-    'proxy-error': {
-        state: 'not asked (proxy)',
-        seen: 'could not be asked through the proxy of this runner: {evidence}',
-        first: 'To ask without the proxy, set {noProxy} in the `env` of this step. If the runner has no other way to the nodes, it needs an http proxy that lets this request through.',
-    },
-    'login-required': {
-        state: 'not asked (login)',
-        seen: 'answered {evidence}. That does not come from elastickv, but from a proxy in front of it, which probably wants a login',
-        first: 'Let the path `/sqs_health` through that proxy without a login. If another address leads past the proxy to the node, list that instead.',
-    },
-    'invalid-response': {
-        state: 'not asked (wrong address)',
-        seen: 'answered {evidence}, which is not the health report of elastickv',
-        first: 'Probably, another program uses that port. In `peers`, write the host and the port from the `--sqsAddress` flag of elastickv{usualSqsPort}.',
-    },
-    'request-failed': {
-        state: 'not asked',
-        seen: 'could not be asked: {evidence}',
-        first: 'Check the address in `peers`, and read the log of elastickv on {hosts}. What to do next: {runbook}#a-node-is-down',
-    },
-    'missing-capability': {
-        state: 'without that capability',
-        seen: 'does not advertise {evidence}',
-        first: 'Check how the `capability` input is spelled. If it is right, the node needs a newer elastickv: {runbook}#restart-or-upgrade-nodes',
-    },
-    'raft-unavailable': {
-        state: 'ready, but silent at the Raft port',
-        but: 'a Raft port does not answer',
-        seen: 'did not name the members of its cluster, because port {evidence} {cause}',
-        first: "Compare the `raft-port` input with what this prints on {hosts}: `ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'`. If there is a `--raftGroups` flag, write all of its ports, as in {raft-port: 50051,50061}.",
-    },
-};
-const ONLY_LIST = 'Only the nodes in `peers` were asked. This check cannot see whether the cluster has others, because port {evidence} {cause}.';
-/** All doubts about a cluster. Words in braces are replaced as above. */
-const MEMBERSHIP_MESSAGES = {
-    'unprobed-members': {
-        but: 'the cluster has more',
-        seen: 'The cluster has more members than were asked: {evidence}.',
-        first: 'In `peers`, list each of them. If a machine runs several nodes, write each with its port, as in `kv01:9324, kv01:9325`.',
-    },
-    'single-node': {
-        but: 'the cluster may have more',
-        seen: 'There is only one node in `peers`, and this check cannot see whether its cluster has others, because port {evidence} {cause}.',
-        first: 'In `peers`, list all nodes of the cluster. If this address is an SSH tunnel, open one to each node. If there is only this node, set {raft-port: none}.',
-    },
-    'only-list': {
-        seen: ONLY_LIST,
-        first: 'That is usual. Make sure that `peers` has all nodes.',
-    },
-    'only-runner': {
-        seen: ONLY_LIST,
-        first: 'If this address is an SSH tunnel, open one to each node, and list all of them.',
-    },
-};
+const groupByStatus = (nodes) => [
+    ...(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$z)((0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(nodes), (node) => (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label).values(),
+];
 
 
 /***/ }),
@@ -29144,89 +29398,470 @@ const MEMBERSHIP_MESSAGES = {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   PZ: () => (/* binding */ nameMembers),
+/* harmony export */   db: () => (/* binding */ nameNodes),
 /* harmony export */   et: () => (/* binding */ nameNode),
-/* harmony export */   s$: () => (/* binding */ addressWithPort),
-/* harmony export */   zu: () => (/* binding */ nameEach)
+/* harmony export */   s$: () => (/* binding */ addressWithPort)
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
 
-/** Names a node by the address that was asked, and by the name that the user gave it. */
-function nameNode({ name, url, isListed }) {
+function nameNode({ name, url }) {
     const address = addressWithPort(url);
-    return ((0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .quote */ .hD)(name ? `${name} (${address})` : address) +
-        (isListed ? '' : ' (a member that is missing in `peers`)'));
+    return (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(name ? `${name} (${address})` : address, 150);
 }
-/** Names nodes at the beginning of a sentence about each of them. */
-function nameEach(nodes) {
-    const names = nodes.map(nameNode);
-    const last = names.pop();
-    return names.length > 0 ? `Each of ${names.join(', ')} and ${last}` : `${last}`;
-}
-/** The address with its port, which a URL leaves out if it is the usual one of its protocol. */
+const nameNodes = (nodes) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .joinItems */ .Vp)(nodes.map(nameNode));
+const nameMembers = (members, limit = 5) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .joinItems */ .Vp)([...new Set(members.map(({ id, host }) => `${id} at ${host}`))].map(_text_js__WEBPACK_IMPORTED_MODULE_0__/* .untrusted */ .bp), limit);
 function addressWithPort({ protocol, hostname, port, pathname }) {
-    const usualPort = protocol === 'https:' ? 443 : 80;
-    return `${hostname}:${port || usualPort}${pathname}`.replace(/\/$/, '');
+    const defaultPort = protocol === 'https:' ? 443 : 80;
+    return `${hostname}:${port || defaultPort}${pathname}`.replace(/\/$/, '');
 }
 
 
 /***/ }),
 
-/***/ 1407:
+/***/ 8991:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Z: () => (/* binding */ trackProgress)
+/* harmony export */ });
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2296);
+/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3501);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7999);
+/* harmony import */ var _headline_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4512);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2822);
+/* harmony import */ var _statuses_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9534);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(5655);
+
+
+
+
+
+
+
+const HEARTBEAT_MS = 60_000;
+const MAX_TIMELINE_ENTRIES = 100;
+function trackProgress(context, log) {
+    const { capability, waitMs } = context.inputs;
+    const startedAt = performance.now();
+    const elapsedMs = () => performance.now() - startedAt;
+    const timeLeft = () => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(Math.max(0, waitMs - elapsedMs()))} left`;
+    const stamp = (text) => `[${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(elapsedMs())}] ${text}`;
+    let states;
+    let status = 'first poll in progress';
+    let entries = [];
+    let entryCount = 0;
+    let nextHeartbeatMs = HEARTBEAT_MS;
+    function tick() {
+        log.setStatusLine(`Waiting, ${timeLeft()}: ${status}`);
+        if (elapsedMs() < nextHeartbeatMs)
+            return;
+        nextHeartbeatMs += HEARTBEAT_MS;
+        log.write(stamp(`Still waiting, ${timeLeft()}: ${status}`));
+    }
+    const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined;
+    function onPoll(verdict, willRetry) {
+        status = (0,_headline_js__WEBPACK_IMPORTED_MODULE_3__/* .summarize */ .e)(verdict, capability);
+        if (ticker && !willRetry) {
+            clearInterval(ticker);
+            log.setStatusLine('');
+        }
+        if (!states && !willRetry)
+            return;
+        if (!states) {
+            log.write(`Waiting up to ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}: ${status}`);
+            log.write(`${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .toNumberedList */ .SO)((0,_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .T)(verdict, context))}\n`);
+        }
+        const current = collectStates(verdict);
+        const changes = describeChanges(states, current).map(stamp);
+        for (const change of changes)
+            log.write(change);
+        entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES);
+        entryCount += changes.length;
+        states = current;
+        if (willRetry)
+            tick();
+        else
+            log.write('');
+    }
+    function timeline() {
+        const omittedCount = entryCount - entries.length;
+        const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : [];
+        return states && { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] };
+    }
+    return { onPoll, timeline };
+}
+function collectStates({ nodes, clusterFailure }) {
+    const states = new Map();
+    for (const node of nodes)
+        states.set(node.url.href, {
+            name: (0,_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNode */ .et)(node),
+            state: (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(node).label,
+            whenGone: 'No longer required',
+        });
+    if (clusterFailure) {
+        const state = `Failed (${_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem})`;
+        states.set('cluster', { name: 'Membership check', state, whenGone: 'No longer failing' });
+    }
+    return states;
+}
+function describeChanges(before, after) {
+    const changes = [];
+    for (const [key, { name, state }] of after) {
+        const previous = before?.get(key)?.state;
+        if (!before && state === _statuses_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .X.ready.label)
+            continue;
+        if (state !== previous)
+            changes.push(`${name}: ${previous ? `${previous} → ` : ''}${state}`);
+    }
+    for (const [key, { name, state, whenGone }] of before ?? [])
+        if (!after.has(key))
+            changes.push(`${name}: ${state} → ${whenGone}`);
+    return changes;
+}
+
+
+/***/ }),
+
+/***/ 9854:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   J: () => (/* binding */ warnAboutQueues),
+/* harmony export */   a: () => (/* binding */ explainQueues)
+/* harmony export */ });
+/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2996);
+/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(301);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7999);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2822);
+/* harmony import */ var _remediations_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6470);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5655);
+
+
+
+
+
+
+const warnAboutQueues = ({ queues }, context) => `The release can proceed because everything in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't create any other partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`;
+function explainQueues(verdict, context) {
+    return [...(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$z)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
+        if (state === 'partitioned')
+            return [];
+        const [{ node, evidence = '', failure }] = queues;
+        const result = failure ? (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .lowerFirst */ .oZ)((0,_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFailure */ .Ic)(failure)) : (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(evidence);
+        return MESSAGES[state]({
+            context,
+            queues: nameQueues(queues),
+            isOne: queues.length === 1,
+            lookupFailed: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}, so the outage blocks the release.**${node ? ` The lookup on ${(0,_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${result}.` : ''}`,
+            evidence,
+            hasMajority: (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(verdict),
+        });
+    });
+}
+const nameQueues = (queues) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(name)));
+const QUORUM_LOST = 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
+const MESSAGES = {
+    missing: ({ context, queues, isOne }) => `**${queues} ${isOne ? 'does' : 'do'} not exist yet, so the outage blocks the release.** Don't create a partitioned queue until all nodes are ready. If it should already exist, check the spelling in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
+    'not-partitioned': ({ context, queues, isOne }) => `**${queues} ${isOne ? 'is' : 'are'} not partitioned, so the outage blocks the release.** If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
+    unauthorized: ({ context, lookupFailed }) => {
+        const names = context.isCli
+            ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
+            : 'the inputs `access-key-id` and `secret-access-key`';
+        return context.inputs.credentials
+            ? `${lookupFailed} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
+            : `${lookupFailed} elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.`;
+    },
+    unavailable: ({ context, lookupFailed, evidence, hasMajority }) => {
+        if (!hasMajority)
+            return `${lookupFailed} ${QUORUM_LOST}`;
+        return evidence.includes('leader')
+            ? `${lookupFailed} A leader election may still be under way. Try again in a minute, or set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'wait', '5m')}.`
+            : `${lookupFailed} Read the log of that node, and of any reverse proxy in front of it.`;
+    },
+    'unexpected-response': ({ context, lookupFailed }) => `${lookupFailed} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. That exposes the SQS API unless elastickv requires authentication.`,
+    'no-response': ({ context, lookupFailed, hasMajority }) => `${lookupFailed} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${(0,_remediations_js__WEBPACK_IMPORTED_MODULE_2__/* .longerTimeout */ .JP)(context)}.` : QUORUM_LOST}`,
+    'not-queried': ({ lookupFailed }) => `${lookupFailed} No node is ready, so none was queried.`,
+};
+
+
+/***/ }),
+
+/***/ 6470:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   JP: () => (/* binding */ longerTimeout),
+/* harmony export */   bs: () => (/* binding */ REMEDIATIONS),
+/* harmony export */   pt: () => (/* binding */ adviseUpgrade)
+/* harmony export */ });
+/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(301);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2822);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5655);
+
+
+
+const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If the cluster has no partitioned queues yet, upgrade one node at a time, and only while all other nodes are up. If it has any, or you aren't sure, read the runbook first, because an upgrade can make messages unrecoverable. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
+const longerTimeout = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'timeout', (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
+const peers = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'peers');
+const downRunbook = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-down');
+const checkProcess = (context) => `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`;
+const checkSqsAddress = (context, where, ifNothing) => `To see where elastickv listens, run this ${where}: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
+   - If it shows a different port, put that port in ${peers(context)}, as in \`HOST:PORT\`.
+   - If it shows the address that was probed, the node is probably still loading its data or catching up. Wait a few minutes.
+   - If it shows \`localhost\` or \`127.0.0.1\`, only that host can connect. Binding to another address exposes the port, so check your firewall first. Change the flag on one node at a time.
+   - If it shows nothing, ${ifNothing}. ${downRunbook(context)}`;
+const useScheme = (scheme) => (context, nodes) => {
+    const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .addressWithPort */ .s$)(url)}`);
+    return `In ${peers(context)}, use ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
+};
+const useSqsPort = (context, nodes) => {
+    const hasTriedDefault = nodes.some(({ url }) => url.port === '9324');
+    return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ' (usually port 9324)'}.`;
+};
+const checkResponder = (context, nodes) => `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`;
+const bypassProxy = (context, nodes) => {
+    const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)]);
+    const setting = context.isCli
+        ? `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
+        : `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
+    return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, it must be an HTTP proxy that allows this request.`;
+};
+const REMEDIATIONS = {
+    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, follow the runbook. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
+    'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
+    'not-a-member': (context, [node]) => `The members are ${(0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. If the node was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed and don't start it before reading the runbook. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    refused: checkProcess,
+    'all-refused': (context) => `When every node refuses, the port is often wrong. ${checkSqsAddress(context, 'on one of the hosts', 'elastickv is down or was started without that flag')}`,
+    'sqs-port-closed': (context) => checkSqsAddress(context, 'on that host', 'it was started without that flag. Add it, restarting one node at a time and only while all others are up'),
+    'tunnel-refused': () => 'This is a loopback address, so check the earlier step that should open the SSH tunnel or start the node. If it started a node, read the log of that node.',
+    reset: checkProcess,
+    'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
+    'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${longerTimeout(context)}. ${downRunbook(context)}`,
+    'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
+    'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running behind it, and read its log. ${downRunbook(context)}`,
+    'down-behind-proxy': (context, nodes) => `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
+    'too-old': adviseUpgrade,
+    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this is a tunnel to a live node, read the runbook before you upgrade it. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
+    'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, list the nodes individually instead of a load balancer or shared DNS name.`,
+    'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect this runner to the network that resolves the name (for example, over a VPN), or use the IP address.`,
+    'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that this runner can resolve.`,
+    'expects-http': useScheme('http'),
+    'expects-https': useScheme('https'),
+    'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
+    'not-http': (context, nodes) => `It may be the Raft port. ${useSqsPort(context, nodes)}`,
+    'bad-certificate': (context) => `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
+    'proxy-error': bypassProxy,
+    'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
+    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. List an address that bypasses the proxy, or have it allow \`GET /sqs_health\` without a login. If you use ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'queues')}, it must also allow \`POST /\`, which exposes the SQS API unless elastickv requires authentication.`,
+    'unexpected-status': checkResponder,
+    'invalid-body': checkResponder,
+    'oversized-body': checkResponder,
+    'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
+    'missing-capability': (context) => `Check the spelling of ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
+    'raft-unavailable': (context) => `Set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} to the port in the node's \`--address\` flag, or to all ports in \`--raftGroups\` if it has that flag. If this runner can't reach those ports, unset it rather than opening them. To see the flags, run this on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\``,
+};
+
+
+/***/ }),
+
+/***/ 8850:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Uc: () => (/* binding */ describeError),
+/* harmony export */   XZ: () => (/* binding */ describeVerdict),
+/* harmony export */   "if": () => (/* binding */ HOW_TO_RERUN)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2296);
+/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3501);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7999);
+/* harmony import */ var _headline_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(4512);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(2822);
+/* harmony import */ var _queue_messages_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(9854);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(5655);
+
+
+
+
+
+
+
+
+const TONES = {
+    passed: 'success',
+    'passed-with-warning': 'warning',
+    failed: 'failure',
+};
+function describeVerdict(verdict, context, timeline) {
+    const { outcome, nodes } = verdict;
+    const { capability, timeoutMs, waitMs, warnings } = context.inputs;
+    const tone = TONES[outcome];
+    return {
+        tone,
+        headline: (0,_headline_js__WEBPACK_IMPORTED_MODULE_4__/* .writeHeadline */ .m)(verdict, capability),
+        note: (0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .describeScope */ .OI)(verdict, context),
+        warning: outcome === 'passed-with-warning' ? (0,_queue_messages_js__WEBPACK_IMPORTED_MODULE_5__/* .warnAboutQueues */ .J)(verdict, context) : '',
+        table: {
+            header: ['Node', 'Status', 'Capabilities', 'Latency', 'Detail'],
+            rows: nodes.map((node) => toRow(node, tone)),
+            failingRows: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(nodes).map((node) => toRow(node, tone)),
+        },
+        advice: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .T)(verdict, context),
+        closing: outcome === 'failed' && !context.isCli ? HOW_TO_RERUN : '',
+        inputWarnings: warnings,
+        timeline,
+        circumstances: [
+            `timeout ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)}`,
+            ...(waitMs > 0 ? [`wait ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(waitMs)}`] : []),
+            (0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .describeMembership */ .wh)(verdict),
+        ],
+    };
+}
+const HOW_TO_RERUN = 'After fixing a node, rerun this job (or requeue the pull request). After editing the workflow, start a new run, because a rerun uses the old file.';
+function toRow(node, failureTone) {
+    const { health, failure, latencyMs, isListed } = node;
+    const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable';
+    const hasList = hasResponded && health.status !== 'malformed' && health.status !== 'http-error';
+    const capabilities = health.capabilities.length > 0 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(health.capabilities.join(', '), 50) : 'none';
+    return {
+        tone: failure ? failureTone : 'success',
+        cells: [
+            (0,_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNode */ .et)(node) + (isListed ? '' : ' (discovered)'),
+            (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label,
+            hasList ? capabilities : '',
+            hasResponded ? `${latencyMs} ms` : '',
+            (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .detailOf */ .Rw)(node),
+        ],
+    };
+}
+function describeError(error, { isCli }) {
+    if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .InputError */ .dz)
+        return {
+            tone: 'failure',
+            headline: 'Failed: invalid input, so no node was probed',
+            advice: error.errors.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(line)),
+            closing: isCli
+                ? 'Run `htfifo-gate --help` for usage.'
+                : 'After setting a variable or secret, rerun this job. After editing the workflow, start a new run, because a rerun uses the old file.',
+        };
+    return {
+        tone: 'failure',
+        headline: 'Failed: htfifo-gate crashed',
+        advice: [
+            `${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(`${error}`, 300)} is a bug in htfifo-gate ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .VERSION */ .xv}, and says nothing about your nodes. Please report it, with the stack trace from the log.`,
+        ],
+    };
+}
+
+
+/***/ }),
+
+/***/ 4178:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
-  eV: () => (/* binding */ describeRetry),
-  Tw: () => (/* binding */ reportProblems),
-  Ki: () => (/* binding */ reportVerdict),
-  ot: () => (/* binding */ startProgress)
+  a: () => (/* binding */ Reporter)
 });
 
-// UNUSED EXPORTS: reportProgress
-
-// EXTERNAL MODULE: ./src/inputs/reader.ts
-var reader = __nccwpck_require__(9066);
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __nccwpck_require__(3024);
+// EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 4 modules
+var core = __nccwpck_require__(5533);
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/report/advice.ts
-var advice = __nccwpck_require__(2296);
-// EXTERNAL MODULE: ./src/report/headline.ts
-var report_headline = __nccwpck_require__(4512);
-// EXTERNAL MODULE: ./src/report/log.ts
-var log = __nccwpck_require__(6472);
+// EXTERNAL MODULE: ./src/report/failures.ts
+var failures = __nccwpck_require__(7999);
 // EXTERNAL MODULE: ./src/report/names.ts
 var names = __nccwpck_require__(2822);
-// EXTERNAL MODULE: ./src/report/format.ts
-var format = __nccwpck_require__(2011);
 // EXTERNAL MODULE: ./src/report/text.ts
 var report_text = __nccwpck_require__(5655);
-;// CONCATENATED MODULE: ./src/report/queue-messages.ts
+;// CONCATENATED MODULE: ./src/report/debug.ts
 
 
-/** Says why silent nodes do not fail the step, or why they still do although the input `queues` is set. */
-function explainQueues(queues) {
-    const namesOf = (wanted) => queues
-        .filter(({ state }) => state === wanted)
-        .map(({ name }) => (0,report_text/* quote */.hD)(name))
-        .join(', ');
-    const problems = Object.keys(PROBLEMS)
-        .filter((state) => namesOf(state))
-        .map((state) => (0,format/* fill */.G)(PROBLEMS[state], { queues: namesOf(state) }));
-    return problems.length > 0
-        ? problems.join(' ')
-        : `This step passes, because the cluster already has ${namesOf('partitioned')}. If the release creates any other partitioned queue, add it to \`queues\`: it must not be created before all nodes are ready.`;
+
+function describeRequest(request) {
+    const { method, url, resolvedAddress, proxy, response, members = [], failure, durationMs, } = request;
+    const error = (failure?.cause ?? failure)?.evidence;
+    const fields = [
+        `${method} ${(0,report_text/* code */.aY)(url, 400)}`,
+        resolvedAddress && `address ${resolvedAddress}`,
+        `proxy ${proxy ?? 'none'}`,
+        response && `HTTP ${response.statusCode}`,
+        response && `body ${(0,report_text/* code */.aY)(`${response.body}`, 300)}`,
+        members.length > 0 && `members ${(0,names/* nameMembers */.PZ)(members, 50)}`,
+        failure && (0,failures/* describeFailure */.Ic)(failure),
+        error && `error ${(0,report_text/* code */.aY)(error, 300)}`,
+        `${durationMs} ms`,
+    ];
+    return (0,report_text/* toPlainText */.bo)(fields.filter(Boolean).join(' | '));
 }
-const PROBLEMS = {
-    missing: 'A node that does not answer fails this step, because the cluster does not have {queues} yet. Do not create that before all nodes are ready. If it should be there, check how the name is spelled.',
-    'not partitioned': 'A node that does not answer fails this step, because {queues} has no `PartitionCount`.',
-    forbidden: 'A node that does not answer fails this step, because elastickv asks for an access key, so this check cannot see whether {queues} is there. If the release creates no partitioned queue, you can take this step out of it.',
-    unknown: 'A node that does not answer fails this step, because no node could say whether the cluster has {queues}. Perhaps they are just choosing a new leader.',
-};
 
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __nccwpck_require__(7975);
+;// CONCATENATED MODULE: ./src/report/log.ts
+
+
+const COLORS = { success: 'green', warning: 'yellow', failure: 'red' };
+const CLEAR_LINE = '\r\x1b[K';
+class Log {
+    #stream;
+    #keepBackticks;
+    #statusLine = '';
+    constructor(stream, { keepBackticks = false } = {}) {
+        this.#stream = stream;
+        this.#keepBackticks = keepBackticks;
+    }
+    get isTerminal() {
+        return this.#stream.isTTY === true && process.env.TERM !== 'dumb';
+    }
+    write(markdown, tone) {
+        this.writeVerbatim((0,report_text/* toPlainText */.bo)(markdown, { keepBackticks: this.#keepBackticks }), tone);
+    }
+    writeVerbatim(text, tone) {
+        const lines = text.split('\n').map(report_text/* toLogLine */.gD).join('\n');
+        const color = tone && this.isTerminal && !process.env.NO_COLOR && COLORS[tone];
+        const styled = color ? (0,external_node_util_.styleText)(color, lines, { validateStream: false }) : lines;
+        this.#stream.write(`${this.#statusLine && CLEAR_LINE}${styled}\n${this.#statusLine}`);
+    }
+    writeTo(stream, line) {
+        if (this.#statusLine)
+            this.#stream.write(CLEAR_LINE);
+        stream.write(`${(0,report_text/* toLogLine */.gD)(line)}\n`);
+        if (this.#statusLine)
+            this.#stream.write(this.#statusLine);
+    }
+    writeTable({ header, rows }) {
+        const body = rows.map(({ cells }) => cells.map((cell) => (0,report_text/* toPlainText */.bo)(cell)));
+        const widths = header.map((title, column) => {
+            const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0));
+            return width && Math.max(width, title.length) + 2;
+        });
+        const align = (cells) => widths
+            .map((width, column) => (width ? cells[column]?.padEnd(width) : ''))
+            .join('')
+            .trimEnd();
+        this.writeVerbatim(align(header.map((title) => title.toUpperCase())));
+        for (const [index, cells] of body.entries())
+            this.writeVerbatim(align(cells), rows[index]?.tone);
+    }
+    setStatusLine(markdown) {
+        if (!this.isTerminal)
+            return;
+        this.#statusLine = (0,report_text/* toLogLine */.gD)((0,report_text/* toPlainText */.bo)(markdown)).slice(0, (this.#stream.columns || 80) - 1);
+        this.#stream.write(CLEAR_LINE + this.#statusLine);
+    }
+}
+
+// EXTERNAL MODULE: ./src/report/report.ts
+var report_report = __nccwpck_require__(8850);
 // EXTERNAL MODULE: ./src/report/summary.ts
 var summary = __nccwpck_require__(7994);
-;// CONCATENATED MODULE: ./src/report/report.ts
+;// CONCATENATED MODULE: ./src/report/reporter.ts
 
 
 
@@ -29235,84 +29870,135 @@ var summary = __nccwpck_require__(7994);
 
 
 
-
-/** Shows people what the gate found. */
-function reportVerdict(verdict, inputs) {
-    const { outcome, nodes } = verdict;
-    const warning = (0,advice/* findWarning */.K9)(verdict);
-    const rows = nodes.map(describeState);
-    for (const row of rows)
-        (0,log/* log */.Rm)(row.join(': '));
-    const headline = (0,report_headline/* writeHeadline */.m)(verdict, inputs.capability);
-    const table = (0,report_text/* toTable */.MR)(['Node', 'State'], rows);
-    if (outcome === 'passed') {
-        const note = warning ? (0,advice/* explainWarning */.Qb)(warning) : '';
-        (0,summary/* showResult */.L)({ mark: '✅', headline, note, table });
+const OUTPUT_DELIMITER = 'ghadelimiter_htfifo';
+class Reporter {
+    log;
+    #invocation;
+    #isOnGitHub = Boolean(process.env.GITHUB_OUTPUT);
+    constructor(invocation) {
+        this.#invocation = invocation;
+        this.log = new Log(invocation.isJson ? process.stderr : process.stdout, {
+            keepBackticks: !invocation.isCli,
+        });
     }
-    else if (verdict.outcome === 'passed-with-warning') {
-        const passed = `${headline}. Passed, because the queues exist already`;
-        (0,summary/* showResult */.L)({ mark: '⚠️', headline: passed, advice: advise(verdict, inputs), table });
+    get #canUseCommands() {
+        return this.#isOnGitHub && !this.#invocation.isJson;
     }
-    else {
-        const advice = `${advise(verdict, inputs)}\n\n${describeRetry()}`.trim();
-        (0,summary/* showResult */.L)({ mark: '❌', headline, advice, table });
+    setOutput(name, value) {
+        const file = process.env.GITHUB_OUTPUT;
+        if (file)
+            (0,external_node_fs_.appendFileSync)(file, `${name}<<${OUTPUT_DELIMITER}
+${value}
+${OUTPUT_DELIMITER}
+`);
     }
-}
-/** Logs progress once a minute, because some CI systems kill a silent step. */
-function startProgress(inputs) {
-    let nextLogAt = 0;
-    return (verdict, remainingMs) => {
-        if (performance.now() < nextLogAt)
+    maskInput(name) {
+        const value = this.#isOnGitHub && !this.#invocation.isCli && core/* getInput */.V4(name);
+        if (value)
+            core/* setSecret */.Pq(value);
+    }
+    trace = (request) => {
+        if (!this.#invocation.isVerbose)
             return;
-        reportProgress(verdict, inputs, remainingMs, nextLogAt === 0);
-        nextLogAt = performance.now() + 60_000;
+        const line = describeRequest(request);
+        if (this.#canUseCommands && !this.#invocation.isCli)
+            core/* debug */.Yz((0,report_text/* toLogLine */.gD)(line));
+        else
+            this.log.writeTo(process.stderr, `debug: ${line}`);
     };
+    warn(warnings) {
+        for (const warning of warnings) {
+            if (this.#canUseCommands)
+                core/* warning */.$e((0,report_text/* toLogLine */.gD)(warning));
+            else
+                this.log.writeTo(process.stderr, `Warning: ${warning}`);
+        }
+    }
+    publish(report, log = this.#invocation.isJson ? undefined : this.log) {
+        if (log)
+            this.#writeLog(report, log);
+        const file = process.env.GITHUB_STEP_SUMMARY;
+        try {
+            if (file)
+                (0,external_node_fs_.appendFileSync)(file, (0,summary/* renderSummary */.B)(report, new Date()));
+        }
+        catch (error) {
+            this.log.writeVerbatim(`Could not write the job summary: ${error}`);
+        }
+    }
+    publishError(error) {
+        const log = this.#invocation.isCli ? new Log(process.stderr) : this.log;
+        if (error instanceof Error && !(error instanceof model/* InputError */.dz))
+            log.writeVerbatim(`${error.stack}`);
+        const report = (0,report_report/* describeError */.Uc)(error, this.#invocation);
+        this.publish(report, log);
+        return report;
+    }
+    #writeLog({ tone, headline, note, warning, table, advice, closing }, log) {
+        if (table && !table.isLogged) {
+            log.writeTable(table);
+            log.write('');
+        }
+        log.write(headline, tone);
+        if (note)
+            log.write(note);
+        const body = [warning, (0,report_text/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
+        if (!body)
+            return;
+        if (this.#canUseCommands) {
+            const annotate = tone === 'failure' ? core/* error */.z3 : core/* warning */.$e;
+            const message = (0,report_text/* toPlainText */.bo)(body, { keepBackticks: !this.#invocation.isCli })
+                .split('\n')
+                .map(report_text/* toLogLine */.gD)
+                .join('\n');
+            annotate(message, { title: (0,report_text/* toLogLine */.gD)((0,report_text/* toPlainText */.bo)(headline)) });
+        }
+        else
+            log.write(`\n${body}`);
+    }
 }
-/** Tells people which nodes the gate still waits for and, the first time, what to do. */
-function reportProgress(verdict, inputs, leftMs, isFirst) {
-    for (const node of verdict.nodes)
-        if (node.failure)
-            (0,log/* log */.Rm)(describeState(node).join(': '));
-    if (isFirst)
-        (0,log/* log */.Rm)(advise(verdict, inputs));
-    const leftSeconds = Math.ceil(leftMs / 1_000);
-    (0,log/* log */.Rm)(`${(0,report_headline/* writeHeadline */.m)(verdict, inputs.capability)}. Trying again for ${leftSeconds} s.`);
-}
-/** Says what was seen, and what to do first. */
-function advise(verdict, inputs) {
-    const { nodes, clusterFailure, queues } = verdict;
-    const warning = (0,advice/* findWarning */.K9)(verdict);
-    const items = (0,advice/* explainFailures */.vS)(nodes, inputs);
-    if (warning && clusterFailure)
-        items.push((0,advice/* explainWarning */.Qb)(warning));
-    const text = (0,report_text/* toList */.st)(items);
-    if (queues.length === 0)
-        return text;
-    const cause = explainQueues(queues);
-    // If the step passes, people first want to know why.
-    return verdict.outcome === 'passed-with-warning' ? `${cause}\n\n${text}` : `${text}\n\n${cause}`;
-}
-/** Says how to try again after the first steps. A rerun on GitHub uses the old workflow file. */
-const describeRetry = () => (0,log/* isOnGitHub */.ll)()
-    ? 'After a change on the nodes, rerun this job, or queue the pull request again. After a change in the workflow, start a new run.'
-    : '';
-/** Shows people what was wrong with the inputs, or why the check failed unexpectedly. */
-function reportProblems(error) {
-    const isInput = error instanceof reader/* InputError */.dz;
-    const next = isInput
-        ? 'Correct the workflow, and start a new run: a rerun uses the old file.'
-        : 'This is a fault of the check, and not of your nodes. Please report it.';
-    (0,summary/* showResult */.L)({
-        mark: '❌',
-        headline: isInput ? 'The nodes were not asked: wrong input' : 'The check failed',
-        advice: [...error.message.split('\n').map(report_text/* quote */.hD), next].join('\n\n'),
-    });
-}
-/** Names a node, and says in a few words how it is. */
-function describeState(node) {
-    const mark = node.failure ? ((0,model/* isReady */.i)(node) ? '⚠️' : '❌') : '✅';
-    return [`${mark} ${(0,names/* nameNode */.et)(node)}`, (0,report_headline/* findState */.B)(node)];
-}
+
+
+/***/ }),
+
+/***/ 9534:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   X: () => (/* binding */ STATUS),
+/* harmony export */   Z: () => (/* binding */ nowDown)
+/* harmony export */ });
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
+
+const adjective = (label) => ({
+    label,
+    count: (count) => `${count} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(label)}`,
+    predicate: (count) => `${count === 1 ? 'is' : 'are'} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(label)}`,
+});
+const noun = (label, predicate) => ({
+    label,
+    count: (count) => `${count} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(label)}${count === 1 ? '' : 's'}`,
+    predicate: () => predicate,
+});
+const STATUS = {
+    ready: adjective('Ready'),
+    tooOld: adjective('Too old'),
+    missingCapability: adjective('Missing the capability'),
+    unhealthy: adjective('Unhealthy'),
+    down: adjective('Down'),
+    notResponding: adjective('Not responding'),
+    notServingSqs: adjective('Not serving SQS'),
+    unreachable: adjective('Unreachable'),
+    httpError: noun('HTTP error', 'returned an HTTP error'),
+    invalidResponse: noun('Invalid response', 'returned an invalid response'),
+    membershipError: noun('Membership error', 'failed the membership check'),
+};
+const nowDown = (earlier) => ({
+    ...adjective(`${earlier.label} and now down`),
+    predicate: (count) => count === 1
+        ? `was ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(earlier.label)} earlier in this run and is now down`
+        : `were ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(earlier.label)} earlier in this run and are now down`,
+});
 
 
 /***/ }),
@@ -29321,40 +30007,52 @@ function describeState(node) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   L: () => (/* binding */ showResult)
+/* harmony export */   B: () => (/* binding */ renderSummary),
+/* harmony export */   Z: () => (/* binding */ ICONS)
 /* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(3024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1210);
-/* harmony import */ var _log_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6472);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5655);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5655);
 
 
-
-
-/** Shows a result in the log, in an annotation if there is something to do, and in the job summary. */
-function showResult({ mark, headline, advice, note, table }) {
-    (0,_log_js__WEBPACK_IMPORTED_MODULE_1__/* .log */ .Rm)(headline); // Of an annotation, the log does not show the title.
-    if (note)
-        (0,_log_js__WEBPACK_IMPORTED_MODULE_1__/* .log */ .Rm)(note);
-    if (advice && (0,_log_js__WEBPACK_IMPORTED_MODULE_1__/* .isOnGitHub */ .ll)()) {
-        const annotate = mark === '❌' ? _actions_core__WEBPACK_IMPORTED_MODULE_2__/* .error */ .z3 : _actions_core__WEBPACK_IMPORTED_MODULE_2__/* .warning */ .$e;
-        annotate(advice.split('\n').map(_text_js__WEBPACK_IMPORTED_MODULE_3__/* .toLine */ .S5).join('\n'), { title: headline });
-    }
-    else if (advice)
-        (0,_log_js__WEBPACK_IMPORTED_MODULE_1__/* .log */ .Rm)(advice);
-    // The toolkit's own way to write the summary is slow to load.
-    const file = process.env.GITHUB_STEP_SUMMARY;
-    if (!file)
-        return;
-    const parts = [`## ${mark} ${headline}`, advice, note, table].filter(Boolean);
-    try {
-        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.appendFileSync)(file, `${parts.join('\n\n')}\n`);
-    }
-    catch (error) {
-        (0,_log_js__WEBPACK_IMPORTED_MODULE_1__/* .log */ .Rm)(`No job summary: ${error.message}`);
-    }
+const ICONS = { success: '✅', warning: '⚠️', failure: '❌' };
+const MAX_OPEN_ROWS = 10;
+const MAX_FAILING_ROWS = 5;
+function renderSummary(report, date) {
+    const { tone, headline, note, warning, table, advice, closing, timeline } = report;
+    const { inputWarnings = [], circumstances = [] } = report;
+    const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0;
+    const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+    const blocks = [
+        `## ${ICONS[tone]} ${headline}`,
+        note,
+        warning,
+        ...inputWarnings.map((line) => `${ICONS.warning} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(line)}`),
+        table && (isLong ? renderFailingRows(table) : renderTable(table.header, table.rows)),
+        advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
+        (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .toNumberedList */ .SO)(advice),
+        closing,
+        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.header, table.rows)),
+        timeline && renderTimeline(timeline),
+        `<sub>${[time, ...circumstances, `htfifo-gate ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .VERSION */ .xv}`].join(' · ')}</sub>`,
+    ];
+    return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
+function renderFailingRows({ header, failingRows }) {
+    if (failingRows.length === 0)
+        return '';
+    const hiddenCount = failingRows.length - MAX_FAILING_ROWS;
+    const table = renderTable(header, failingRows.slice(0, MAX_FAILING_ROWS));
+    return hiddenCount > 0 ? `${table}\n\nAnd ${hiddenCount} more in the full table below.` : table;
+}
+function renderTable(header, rows) {
+    const body = rows.map(({ tone, cells }) => cells.with(1, `${ICONS[tone]} ${cells[1]}`));
+    return [header, header.map(() => '---'), ...body]
+        .map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`)
+        .join('\n');
+}
+const escapeCell = (cell) => cell.replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
+const renderTimeline = ({ elapsedMs, entries }) => collapse(`Waited ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatSeconds */ .Xo)(elapsedMs)}`, entries.map((entry) => `- ${entry}`).join('\n'));
+const collapse = (title, content) => `<details><summary>${title}</summary>\n\n${content}\n\n</details>`;
 
 
 /***/ }),
@@ -29363,33 +30061,68 @@ function showResult({ mark, headline, advice, note, table }) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   MR: () => (/* binding */ toTable),
-/* harmony export */   S5: () => (/* binding */ toLine),
-/* harmony export */   hD: () => (/* binding */ quote),
-/* harmony export */   st: () => (/* binding */ toList)
+/* harmony export */   $z: () => (/* binding */ groupBy),
+/* harmony export */   SO: () => (/* binding */ toNumberedList),
+/* harmony export */   Vp: () => (/* binding */ joinItems),
+/* harmony export */   Xo: () => (/* binding */ formatSeconds),
+/* harmony export */   Zb: () => (/* binding */ upperFirst),
+/* harmony export */   a3: () => (/* binding */ formatDuration),
+/* harmony export */   aY: () => (/* binding */ code),
+/* harmony export */   bo: () => (/* binding */ toPlainText),
+/* harmony export */   bp: () => (/* binding */ untrusted),
+/* harmony export */   gD: () => (/* binding */ toLogLine),
+/* harmony export */   oZ: () => (/* binding */ lowerFirst)
 /* harmony export */ });
-/** Keeps text from the network in its line, where no CI system takes it for a command. */
-const toLine = (text) => text
-    .replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, ' ')
+const toOneLine = (text) => text.replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, ' ');
+const toLogLine = (text) => toOneLine(text)
     .replace(/##(?=\w*\[)/g, '# #')
     .replace(/^\s*:(?=:)/, ': ');
-/** Quotes text as Markdown does, where it becomes no link, mention or emoji. */
-function quote(text) {
+function code(text, maxLength = Number.POSITIVE_INFINITY) {
+    const line = toOneLine(text).trim() || '""';
+    const content = line.length > maxLength ? toOneLine(`${line.slice(0, maxLength - 1)}…`) : line;
     let fence = '`';
-    while (text.includes(fence))
+    while (content.includes(fence))
         fence += '`';
-    return fence === '`' ? `\`${toLine(text)}\`` : `${fence} ${toLine(text)} ${fence}`;
+    return fence === '`' ? `\`${content}\`` : `${fence} ${content} ${fence}`;
 }
-/** Writes a table in Markdown. */
-function toTable(head, rows) {
-    const line = (cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
-    return [head, head.map(() => '---'), ...rows].map(line).join('\n');
+const untrusted = (text) => code(text, 100);
+const MARKUP = /(``+) (.*?) \1|`([^`]*)`|\[([\w ]+)\]\((\S+)\)|\*\*/g;
+const toPlainText = (markdown, { keepBackticks = false } = {}) => markdown.replace(MARKUP, (match, _fence, padded, span, label, url) => {
+    const content = padded ?? span;
+    if (content !== undefined)
+        return keepBackticks ? match : content;
+    return label ? `${label}: ${url}` : '';
+});
+function joinItems(items, limit = 5) {
+    const shown = items.length > limit ? [...items.slice(0, limit), `${items.length - limit} more`] : items;
+    return shown.length > 1 ? `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}` : shown.join('');
 }
-/** Writes paragraphs in Markdown, numbered if there are several. */
-const toList = (paragraphs) => paragraphs.length > 1
-    ? paragraphs.map((text, index) => `${index + 1}. ${text}`).join('\n')
-    : paragraphs.join('');
+const lowerFirst = (text) => text.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase());
+const upperFirst = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+const toNumberedList = (items) => items.map((item, index) => (items.length > 1 ? `${index + 1}. ${item}` : item)).join('\n');
+function formatDuration(ms) {
+    if (ms % 1_000 !== 0)
+        return `${ms}ms`;
+    return ms > 0 && ms % 60_000 === 0 ? `${ms / 60_000}m` : `${ms / 1_000}s`;
+}
+const formatSeconds = (ms) => `${Math.round(ms / 1_000)} s`;
+function groupBy(items, keyOf) {
+    const groups = new Map();
+    for (const item of items) {
+        const key = keyOf(item);
+        if (!groups.get(key)?.push(item))
+            groups.set(key, [item]);
+    }
+    return groups;
+}
 
+
+/***/ }),
+
+/***/ 6982:
+/***/ ((module) => {
+
+module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("crypto");
 
 /***/ }),
 
@@ -29411,6 +30144,13 @@ module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:child_p
 /***/ ((module) => {
 
 module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:crypto");
+
+/***/ }),
+
+/***/ 8474:
+/***/ ((module) => {
+
+module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:events");
 
 /***/ }),
 
@@ -29505,21 +30245,35 @@ module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:zlib");
 
 /***/ }),
 
-/***/ 1210:
+/***/ 3480:
+/***/ ((module) => {
+
+module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("querystring");
+
+/***/ }),
+
+/***/ 7016:
+/***/ ((module) => {
+
+module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("url");
+
+/***/ }),
+
+/***/ 5533:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
+  Yz: () => (/* binding */ debug),
   z3: () => (/* binding */ error),
   V4: () => (/* binding */ getInput),
-  pq: () => (/* binding */ info),
-  uH: () => (/* binding */ setOutput),
+  _o: () => (/* binding */ isDebug),
   Pq: () => (/* binding */ setSecret),
   $e: () => (/* binding */ warning)
 });
 
-// UNUSED EXPORTS: ExitCode, addPath, debug, endGroup, exportVariable, getBooleanInput, getIDToken, getMultilineInput, getState, group, isDebug, markdownSummary, notice, platform, saveState, setCommandEcho, setFailed, startGroup, summary, toPlatformPath, toPosixPath, toWin32Path
+// UNUSED EXPORTS: ExitCode, addPath, endGroup, exportVariable, getBooleanInput, getIDToken, getMultilineInput, getState, group, info, markdownSummary, notice, platform, saveState, setCommandEcho, setFailed, setOutput, startGroup, summary, toPlatformPath, toPosixPath, toWin32Path
 
 ;// CONCATENATED MODULE: external "os"
 const external_os_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("os");
@@ -29651,45 +30405,6 @@ function escapeProperty(s) {
         .replace(/,/g, '%2C');
 }
 //# sourceMappingURL=command.js.map
-;// CONCATENATED MODULE: external "crypto"
-const external_crypto_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("crypto");
-;// CONCATENATED MODULE: external "fs"
-const external_fs_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("fs");
-;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/file-command.js
-// For internal use, subject to change.
-// We use any as a valid input type
-/* eslint-disable @typescript-eslint/no-explicit-any */
-
-
-
-
-function file_command_issueFileCommand(command, message) {
-    const filePath = process.env[`GITHUB_${command}`];
-    if (!filePath) {
-        throw new Error(`Unable to find environment variable for file command ${command}`);
-    }
-    if (!external_fs_namespaceObject.existsSync(filePath)) {
-        throw new Error(`Missing file at path: ${filePath}`);
-    }
-    external_fs_namespaceObject.appendFileSync(filePath, `${utils_toCommandValue(message)}${external_os_namespaceObject.EOL}`, {
-        encoding: 'utf8'
-    });
-}
-function file_command_prepareKeyValueMessage(key, value) {
-    const delimiter = `ghadelimiter_${external_crypto_namespaceObject.randomUUID()}`;
-    const convertedValue = utils_toCommandValue(value);
-    // These should realistically never happen, but just in case someone finds a
-    // way to exploit uuid generation let's not allow keys or values that contain
-    // the delimiter.
-    if (key.includes(delimiter)) {
-        throw new Error(`Unexpected input: name should not contain the delimiter "${delimiter}"`);
-    }
-    if (convertedValue.includes(delimiter)) {
-        throw new Error(`Unexpected input: value should not contain the delimiter "${delimiter}"`);
-    }
-    return `${key}<<${delimiter}${external_os_namespaceObject.EOL}${convertedValue}${external_os_namespaceObject.EOL}${delimiter}`;
-}
-//# sourceMappingURL=file-command.js.map
 ;// CONCATENATED MODULE: external "path"
 const external_path_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("path");
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/core.js
@@ -29853,10 +30568,10 @@ function getBooleanInput(name, options) {
 function setOutput(name, value) {
     const filePath = process.env['GITHUB_OUTPUT'] || '';
     if (filePath) {
-        return file_command_issueFileCommand('OUTPUT', file_command_prepareKeyValueMessage(name, value));
+        return issueFileCommand('OUTPUT', prepareKeyValueMessage(name, value));
     }
-    process.stdout.write(external_os_namespaceObject.EOL);
-    command_issueCommand('set-output', { name }, utils_toCommandValue(value));
+    process.stdout.write(os.EOL);
+    issueCommand('set-output', { name }, toCommandValue(value));
 }
 /**
  * Enables or disables the echoing of commands into stdout for the rest of the step.
@@ -29892,7 +30607,7 @@ function isDebug() {
  * @param message debug message
  */
 function debug(message) {
-    issueCommand('debug', {}, message);
+    command_issueCommand('debug', {}, message);
 }
 /**
  * Adds an error issue
@@ -29923,7 +30638,7 @@ function notice(message, properties = {}) {
  * @param message info message
  */
 function info(message) {
-    process.stdout.write(message + external_os_namespaceObject.EOL);
+    process.stdout.write(message + os.EOL);
 }
 /**
  * Begin an output group.
@@ -30044,6 +30759,9 @@ function getIDToken(aud) {
 /******/ 	// Return the exports of the module
 /******/ 	return module.exports;
 /******/ }
+/******/ 
+/******/ // expose the modules object (__webpack_modules__)
+/******/ __nccwpck_require__.m = __webpack_modules__;
 /******/ 
 /************************************************************************/
 /******/ /* webpack/runtime/asset-relocator-loader */
@@ -30172,6 +30890,28 @@ function getIDToken(aud) {
 /******/ 	};
 /******/ })();
 /******/ 
+/******/ /* webpack/runtime/ensure chunk */
+/******/ (() => {
+/******/ 	__nccwpck_require__.f = {};
+/******/ 	// This file contains only the entry chunk.
+/******/ 	// The chunk loading function for additional chunks
+/******/ 	__nccwpck_require__.e = (chunkId) => {
+/******/ 		return Promise.all(Object.keys(__nccwpck_require__.f).reduce((promises, key) => {
+/******/ 			__nccwpck_require__.f[key](chunkId, promises);
+/******/ 			return promises;
+/******/ 		}, []));
+/******/ 	};
+/******/ })();
+/******/ 
+/******/ /* webpack/runtime/get javascript chunk filename */
+/******/ (() => {
+/******/ 	// This function allow to reference async chunks
+/******/ 	__nccwpck_require__.u = (chunkId) => {
+/******/ 		// return url for filenames based on template
+/******/ 		return "" + chunkId + ".index.js";
+/******/ 	};
+/******/ })();
+/******/ 
 /******/ /* webpack/runtime/hasOwnProperty shorthand */
 /******/ (() => {
 /******/ 	__nccwpck_require__.o = (obj, prop) => (Object.prototype.hasOwnProperty.call(obj, prop))
@@ -30186,6 +30926,69 @@ function getIDToken(aud) {
 /******/ 		}
 /******/ 		Object.defineProperty(exports, '__esModule', { value: true });
 /******/ 	};
+/******/ })();
+/******/ 
+/******/ /* webpack/runtime/import chunk loading */
+/******/ (() => {
+/******/ 	// no baseURI
+/******/ 	
+/******/ 	// object to store loaded and loading chunks
+/******/ 	// undefined = chunk not loaded, null = chunk preloaded/prefetched
+/******/ 	// [resolve, Promise] = chunk loading, 0 = chunk loaded
+/******/ 	var installedChunks = {
+/******/ 		792: 0
+/******/ 	};
+/******/ 	
+/******/ 	var installChunk = (data) => {
+/******/ 		var {ids, modules, runtime} = data;
+/******/ 		// add "modules" to the modules object,
+/******/ 		// then flag all "ids" as loaded and fire callback
+/******/ 		var moduleId, chunkId, i = 0;
+/******/ 		for(moduleId in modules) {
+/******/ 			if(__nccwpck_require__.o(modules, moduleId)) {
+/******/ 				__nccwpck_require__.m[moduleId] = modules[moduleId];
+/******/ 			}
+/******/ 		}
+/******/ 		if(runtime) runtime(__nccwpck_require__);
+/******/ 		for(;i < ids.length; i++) {
+/******/ 			chunkId = ids[i];
+/******/ 			if(__nccwpck_require__.o(installedChunks, chunkId) && installedChunks[chunkId]) {
+/******/ 				installedChunks[chunkId][0]();
+/******/ 			}
+/******/ 			installedChunks[ids[i]] = 0;
+/******/ 		}
+/******/ 	
+/******/ 	}
+/******/ 	
+/******/ 	__nccwpck_require__.f.j = (chunkId, promises) => {
+/******/ 			// import() chunk loading for javascript
+/******/ 			var installedChunkData = __nccwpck_require__.o(installedChunks, chunkId) ? installedChunks[chunkId] : undefined;
+/******/ 			if(installedChunkData !== 0) { // 0 means "already installed".
+/******/ 	
+/******/ 				// a Promise means "currently loading".
+/******/ 				if(installedChunkData) {
+/******/ 					promises.push(installedChunkData[1]);
+/******/ 				} else {
+/******/ 					if(true) { // all chunks have JS
+/******/ 						// setup Promise in chunk cache
+/******/ 						var promise = import("./" + __nccwpck_require__.u(chunkId)).then(installChunk, (e) => {
+/******/ 							if(installedChunks[chunkId] !== 0) installedChunks[chunkId] = undefined;
+/******/ 							throw e;
+/******/ 						});
+/******/ 						var promise = Promise.race([promise, new Promise((resolve) => (installedChunkData = installedChunks[chunkId] = [resolve]))])
+/******/ 						promises.push(installedChunkData[1] = promise);
+/******/ 					}
+/******/ 				}
+/******/ 			}
+/******/ 	};
+/******/ 	
+/******/ 	// no prefetching
+/******/ 	
+/******/ 	// no preloaded
+/******/ 	
+/******/ 	// no external install chunk
+/******/ 	
+/******/ 	// no on chunks loaded
 /******/ })();
 /******/ 
 /************************************************************************/

@@ -7,53 +7,135 @@ export const modules = {
 
 __webpack_require__.r(__webpack_exports__);
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   readArguments: () => (/* binding */ readArguments)
+/* harmony export */   parseCommandLine: () => (/* binding */ parseCommandLine)
 /* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var commander__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(8179);
-/* harmony import */ var yaml__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(8815);
-/* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(8028);
-/* harmony import */ var _reader_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(9066);
+/* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(5533);
+/* harmony import */ var commander__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(8179);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(182);
+/* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5443);
+/* harmony import */ var _reader_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(9066);
 
 
 
 
 
-/** Takes the inputs from the command line. Ends the process after --help and after a mistake. */
-function readArguments() {
-    const action = (0,yaml__WEBPACK_IMPORTED_MODULE_2__/* .parse */ .qg)((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(__webpack_require__.ab + "action.yml", 'utf8'));
-    const { peers, ...options } = action.inputs;
-    const command = new commander__WEBPACK_IMPORTED_MODULE_1__/* .Command */ .uB('htfifo-gate')
-        .description(action.description)
-        .argument('<peers...>', peers.description)
-        // 0 after --help, otherwise 2.
-        .exitOverride(({ exitCode }) => process.exit(exitCode && 2));
-    // An older Node.js would fail later, with words that nobody understands.
-    if (isOlder(process.versions.node, OLDEST_NODE))
-        command.error(`htfifo-gate needs Node.js ${OLDEST_NODE} or newer, but this is ${process.version}`);
-    for (const name in options)
-        command.option(`--${name} <value>`, options[name].description, options[name].default);
-    command.parse();
-    const texts = new Map();
-    for (const option of command.options)
-        texts.set(option.name(), command.getOptionValue(option.attributeName()));
+const OPTIONS = {
+    peers: ['nodes', 'the nodes, as an option'],
+    timeout: ['duration', 'timeout per node'],
+    wait: ['duration', 'keep polling until the gate passes, up to this long'],
+    queues: [
+        'names',
+        'partitioned queues that the release creates; once all exist, a node that is down is only a warning',
+    ],
+    region: ['region', 'region for signing the queue lookup'],
+    'default-port': ['port', 'SQS port of nodes listed without one'],
+    'raft-port': [
+        'ports',
+        'require every node to report its members on these ports, or "none" to skip discovery',
+    ],
+    capability: ['name', 'capability that every node must advertise'],
+};
+const VARIABLES = {
+    'access-key-id': 'HTFIFO_ACCESS_KEY_ID',
+    'secret-access-key': 'HTFIFO_SECRET_ACCESS_KEY',
+};
+const EPILOG = `
+Example:
+  htfifo-gate kv01 kv02 kv03 --wait 5m
+
+Environment:
+  ${Object.values(VARIABLES).join(', ')}  credentials for the queue lookup
+
+Exit codes: 0 passed, 1 failed, 2 invalid options`;
+function parseCommandLine(argv) {
+    const command = defineCommand();
+    const usageError = parse(command, argv);
+    const { json = false, verbose = (0,_actions_core__WEBPACK_IMPORTED_MODULE_4__/* .isDebug */ ._o)() } = command.opts();
+    return {
+        isCli: true,
+        isJson: json,
+        isVerbose: verbose,
+        readInputs() {
+            const error = checkNodeVersion() ?? usageError;
+            if (error)
+                throw new _model_js__WEBPACK_IMPORTED_MODULE_1__/* .InputError */ .dz([error]);
+            return (0,_inputs_js__WEBPACK_IMPORTED_MODULE_2__/* .readInputs */ .Ko)(createReader(command, argv));
+        },
+    };
+}
+function defineCommand() {
+    const command = new commander__WEBPACK_IMPORTED_MODULE_0__/* .Command */ .uB('htfifo-gate')
+        .description('Fails unless every elastickv node advertises htfifo on /sqs_health.')
+        .argument('[nodes...]', 'every node of the cluster: host, host:port or URL');
+    const defaults = _inputs_js__WEBPACK_IMPORTED_MODULE_2__/* .DEFAULTS */ .zY;
+    for (const [name, [argument, description]] of Object.entries(OPTIONS)) {
+        const suffix = defaults[name] ? ` (default: ${defaults[name]})` : '';
+        command.option(`--${name} <${argument}>`, description + suffix, collect);
+    }
+    for (const name in VARIABLES)
+        command.addOption(new commander__WEBPACK_IMPORTED_MODULE_0__/* .Option */ .c$(`--${name} <value>`).argParser(collect).hideHelp());
+    return command
+        .option('--json', 'print the result as JSON, and progress on stderr')
+        .option('--verbose', 'log every request on stderr')
+        .version(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .VERSION */ .xv, '--version', 'print the version')
+        .helpOption('-h, --help', 'print this help')
+        .addHelpText('after', EPILOG)
+        .configureOutput({ outputError: () => undefined })
+        .exitOverride();
+}
+const collect = (value, previous = []) => [...previous, value];
+function parse(command, argv) {
     try {
-        return (0,_inputs_js__WEBPACK_IMPORTED_MODULE_3__/* .readInputs */ .Ko)(new _reader_js__WEBPACK_IMPORTED_MODULE_4__/* .InputReader */ .i_((name) => name === 'peers' ? joinNodes(command.args) : (texts.get(name) ?? '')));
+        command.parse(argv, { from: 'user' });
+        return undefined;
     }
     catch (error) {
-        return command.error(error.message);
+        if (!(error instanceof commander__WEBPACK_IMPORTED_MODULE_0__/* .CommanderError */ .b7))
+            throw error;
+        if (error.exitCode === 0)
+            process.exit(0);
+        return error.message
+            .replace(/^error: /, '')
+            .replace(/=.*'/s, "'")
+            .replaceAll('\n', ' ');
     }
 }
-const OLDEST_NODE = '20.18.1';
-/** Compares versions such as 18.20.4 and 20.18.1. */
-const isOlder = (version, other) => version.localeCompare(other, 'en', { numeric: true }) < 0;
-/** Joins arguments such as `kv01,kv02` and `kv03` to one list. */
-function joinNodes(args) {
-    // In `kv01 "$KV02" kv03`, for example.
-    if (args.some((arg) => !arg.trim()))
-        throw new Error('found an empty argument, expected a node. Is a variable not set?');
-    return args.join(' ');
+function createReader(command, argv) {
+    const optionValues = (name) => command.getOptionValue(new commander__WEBPACK_IMPORTED_MODULE_0__/* .Option */ .c$(`--${name}`).attributeName()) ?? [];
+    const reader = new _reader_js__WEBPACK_IMPORTED_MODULE_3__/* .InputReader */ .i_({
+        labelOf: (name) => VARIABLES[name] ?? (name === 'peers' ? name : `--${name}`),
+        valuesOf(name) {
+            const variable = VARIABLES[name];
+            if (variable)
+                return [process.env[variable] ?? ''];
+            return name === 'peers'
+                ? joinPeers(command.args, optionValues(name), argv)
+                : optionValues(name);
+        },
+    });
+    for (const name in VARIABLES)
+        if (optionValues(name).length > 0)
+            reader.reject(name, `set this environment variable instead of passing --${name}`);
+    for (const argument of command.args) {
+        const queue = /(?:^|[\s,;/])([\w-]+\.fifo)(?:$|[\s,;])/.exec(argument)?.[1];
+        if (queue)
+            reader.reject('peers', `${(0,_reader_js__WEBPACK_IMPORTED_MODULE_3__/* .quote */ .hD)(queue)} looks like a queue. Separate queues with commas, as in --queues a.fifo,b.fifo`);
+    }
+    return reader;
+}
+function joinPeers(args, lists, argv) {
+    if (args.length === 0)
+        return lists;
+    const positional = args.map((argument) => argument.trim() || '""').join(' ');
+    const isOptionFirst = argv.findIndex((word) => word.startsWith('--peers')) < argv.indexOf(args[0] ?? '');
+    return isOptionFirst ? [...lists, positional] : [positional, ...lists];
+}
+function checkNodeVersion() {
+    const [major = 0, minor = 0, patch = 0] = process.versions.node.split('.').map(Number);
+    const isSupported = (major - 20 || minor - 18 || patch - 1) >= 0;
+    return isSupported
+        ? undefined
+        : `htfifo-gate needs Node.js 20.18.1 or newer, but this is ${process.version}`;
 }
 
 

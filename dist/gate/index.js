@@ -6,13 +6,16 @@ import { createRequire as __WEBPACK_EXTERNAL_createRequire } from "module";
 /***/ ((module, __unused_webpack___webpack_exports__, __nccwpck_require__) => {
 
 __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
-/* harmony import */ var _inputs_inputs_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8028);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5429);
-/* harmony import */ var _probe_http_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3647);
-/* harmony import */ var _probe_proxy_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(510);
-/* harmony import */ var _report_log_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(6472);
-/* harmony import */ var _report_outputs_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5468);
-/* harmony import */ var _report_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7107);
+/* harmony import */ var _inputs_action_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4371);
+/* harmony import */ var _inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5443);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(182);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6176);
+/* harmony import */ var _probe_proxy_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(510);
+/* harmony import */ var _report_context_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(301);
+/* harmony import */ var _report_outputs_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(5468);
+/* harmony import */ var _report_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8991);
+/* harmony import */ var _report_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(8850);
+/* harmony import */ var _report_reporter_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(3759);
 
 
 
@@ -20,173 +23,342 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 
 
 
-// Until the end, the step fails, however this process ends.
+
+
+
 process.exitCode = 1;
-// GitHub's runner sets every input, and passes no arguments.
-const isCommand = process.argv.length > 2 || process.env.INPUT_PEERS === undefined;
-try {
-    (0,_report_log_js__WEBPACK_IMPORTED_MODULE_6__/* .setOutput */ .uH)('all-advertise', false);
-    (0,_report_log_js__WEBPACK_IMPORTED_MODULE_6__/* .setOutput */ .uH)('report', '[]');
-    const inputs = isCommand ? (await Promise.all(/* import() */[__nccwpck_require__.e(925), __nccwpck_require__.e(811)]).then(__nccwpck_require__.bind(__nccwpck_require__, 2811))).readArguments() : (0,_inputs_inputs_js__WEBPACK_IMPORTED_MODULE_0__/* .readInputs */ .Ko)();
-    // Few runners have a proxy, and what speaks through one takes long to load.
-    const send = (0,_probe_proxy_js__WEBPACK_IMPORTED_MODULE_3__/* .hasProxy */ .j)() ? await (0,_probe_proxy_js__WEBPACK_IMPORTED_MODULE_3__/* .loadProxySender */ .I)() : _probe_http_js__WEBPACK_IMPORTED_MODULE_2__/* .sendDirectly */ .vh;
-    const verdict = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_1__/* .pollCluster */ .C)(inputs, send, (0,_report_report_js__WEBPACK_IMPORTED_MODULE_5__/* .startProgress */ .ot)(inputs));
-    (0,_report_log_js__WEBPACK_IMPORTED_MODULE_6__/* .setOutput */ .uH)('report', (0,_report_outputs_js__WEBPACK_IMPORTED_MODULE_4__/* .toJson */ .a)(verdict));
-    (0,_report_report_js__WEBPACK_IMPORTED_MODULE_5__/* .reportVerdict */ .Ki)(verdict, inputs);
-    if (verdict.outcome === 'passed')
-        (0,_report_log_js__WEBPACK_IMPORTED_MODULE_6__/* .setOutput */ .uH)('all-advertise', true);
-    // With the input `queues`, that may be so although the gate is closed.
-    if (verdict.outcome !== 'failed')
-        process.exitCode = 0;
-}
-catch (error) {
-    (0,_report_report_js__WEBPACK_IMPORTED_MODULE_5__/* .reportProblems */ .Tw)(error);
-}
+const args = process.argv.slice(2);
+const isCli = args.length > 0 || process.env.INPUT_PEERS === undefined;
+const cli = isCli ? (await Promise.all(/* import() */[__nccwpck_require__.e(179), __nccwpck_require__.e(811)]).then(__nccwpck_require__.bind(__nccwpck_require__, 2811))).parseCommandLine(args) : undefined;
+const invocation = cli ?? (0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .invokedAsAction */ .p)();
+const reporter = new _report_reporter_js__WEBPACK_IMPORTED_MODULE_8__/* .Reporter */ .a(invocation);
+process.once('uncaughtException', (error) => {
+    const report = reporter.publishError(error);
+    if (invocation.isJson)
+        console.log((0,_report_outputs_js__WEBPACK_IMPORTED_MODULE_5__/* .toJsonDocument */ .d)(report));
+    process.exit(isCli && error instanceof _model_js__WEBPACK_IMPORTED_MODULE_2__/* .InputError */ .dz ? 2 : 1);
+});
+reporter.maskInput('secret-access-key');
+reporter.setOutput('all-advertise', false);
+reporter.setOutput('report', '[]');
+const inputs = cli ? cli.readInputs() : (0,_inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__/* .readInputs */ .Ko)((0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .createActionReader */ .Q)());
+reporter.warn(inputs.warnings);
+const context = (0,_report_context_js__WEBPACK_IMPORTED_MODULE_9__/* .readContext */ .yI)(inputs, invocation);
+const network = { connect: await (0,_probe_proxy_js__WEBPACK_IMPORTED_MODULE_4__/* .loadTransport */ .s)(), trace: reporter.trace };
+const progress = (0,_report_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .trackProgress */ .Z)(context, reporter.log);
+const verdict = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_3__/* .pollCluster */ .C)(inputs, network, progress.onPoll);
+const report = (0,_report_report_js__WEBPACK_IMPORTED_MODULE_7__/* .describeVerdict */ .XZ)(verdict, context, progress.timeline());
+reporter.setOutput('report', (0,_report_outputs_js__WEBPACK_IMPORTED_MODULE_5__/* .toReportOutput */ .B)(verdict));
+reporter.publish(report);
+if (invocation.isJson)
+    console.log((0,_report_outputs_js__WEBPACK_IMPORTED_MODULE_5__/* .toJsonDocument */ .d)(report, verdict, inputs));
+if (verdict.outcome === 'passed')
+    reporter.setOutput('all-advertise', true);
+if (verdict.outcome !== 'failed')
+    process.exitCode = 0;
 
 __webpack_async_result__();
 } catch(e) { __webpack_async_result__(e); } }, 1);
 
 /***/ }),
 
-/***/ 8028:
+/***/ 4371:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Ko: () => (/* binding */ readInputs)
+/* harmony export */   Q: () => (/* binding */ createActionReader),
+/* harmony export */   p: () => (/* binding */ invokedAsAction)
 /* harmony export */ });
-/* unused harmony exports readClusterInputs, parseWord, parseQueue */
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4233);
-/* harmony import */ var _peers_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7356);
-/* harmony import */ var _reader_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(9066);
+/* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5533);
+/* harmony import */ var _reader_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9066);
 
 
+const createActionReader = () => new _reader_js__WEBPACK_IMPORTED_MODULE_0__/* .InputReader */ .i_({ valuesOf: (name) => [(0,_actions_core__WEBPACK_IMPORTED_MODULE_1__/* .getInput */ .V4)(name)], labelOf: (name) => name });
+const invokedAsAction = () => ({
+    isCli: false,
+    isJson: false,
+    isVerbose: (0,_actions_core__WEBPACK_IMPORTED_MODULE_1__/* .isDebug */ ._o)(),
+});
 
-/** Reads the inputs of the gate. Throws an InputError if one is wrong. */
-function readInputs(reader = new _reader_js__WEBPACK_IMPORTED_MODULE_1__/* .InputReader */ .i_()) {
-    const inputs = {
-        ...readClusterInputs(reader),
-        queues: reader.readOptional('queues', '', parseQueues),
+
+/***/ }),
+
+/***/ 5443:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  zY: () => (/* binding */ DEFAULTS),
+  Ko: () => (/* binding */ readInputs)
+});
+
+// UNUSED EXPORTS: readSharedInputs
+
+// EXTERNAL MODULE: ./src/inputs/reader.ts
+var reader = __nccwpck_require__(9066);
+;// CONCATENATED MODULE: ./src/inputs/duration.ts
+
+const UNIT_MS = {
+    ns: 1e-6,
+    us: 1e-3,
+    µs: 1e-3,
+    μs: 1e-3,
+    ms: 1,
+    s: 1_000,
+    m: 60_000,
+    h: 3_600_000,
+};
+const NUMBER = String.raw `\d+(?:\.\d*)?|\.\d+`;
+const TERM = String.raw `(${NUMBER})\s*(${Object.keys(UNIT_MS).join('|')})\s*`;
+const MAX_DURATION_MS = 2 ** 31 - 1;
+function parseDuration(text) {
+    if (new RegExp(`^(${NUMBER})$`).test(text)) {
+        if (Number(text) === 0)
+            return 0;
+        throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(text)} without a unit. Use ${text}s for seconds or ${text}ms for milliseconds`);
+    }
+    (0,reader/* expectMatch */.rV)(text, new RegExp(`^\\+?(${TERM})+$`, 'i'), 'a duration such as 500ms, 3s or 1m30s');
+    let totalMs = 0;
+    for (const [, amount, unit = ''] of text.toLowerCase().matchAll(new RegExp(TERM, 'g')))
+        totalMs += Number(amount) * (UNIT_MS[unit] ?? 0);
+    return Math.min(Math.round(totalMs), MAX_DURATION_MS);
+}
+function parseTimeout(text) {
+    const timeoutMs = parseDuration(text);
+    if (timeoutMs > 0)
+        return timeoutMs;
+    throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(text)}, expected at least 1ms`);
+}
+
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+;// CONCATENATED MODULE: ./src/inputs/list.ts
+
+function parseList(text, warn) {
+    if (text.includes('@'))
+        throw new reader/* InvalidValue */.h6('found an "@". URLs with a user name or password are not supported');
+    if (text.includes('#'))
+        throw new reader/* InvalidValue */.h6('found a "#", but comments do not work inside the value. Move the comment above the input, or label nodes with name=, as in zone-a=kv01');
+    const lines = unquote(unwrapArray(text))
+        .trim()
+        .split(/\r*\n|\r/);
+    return readItems(lines.flatMap(tokenize), warn);
+}
+const IPV6_ADDRESS = /^\[[\da-f.]*:[\da-f:.]*\]/i;
+function unwrapArray(text) {
+    if (!text.startsWith('[') || IPV6_ADDRESS.test(text))
+        return text;
+    if (!text.endsWith(']'))
+        throw new reader/* InvalidValue */.h6('found an array that does not end with "]"');
+    const items = parseJsonArray(text);
+    const list = items ? items.map(formatJsonItem).join(',') : text.slice(1, -1);
+    if (/(^|[\s,])null($|[\s,])/.test(list))
+        throw new reader/* InvalidValue */.h6('found null in the array. Is a value unset?');
+    return list;
+}
+function parseJsonArray(text) {
+    try {
+        return JSON.parse(text);
+    }
+    catch {
+        return undefined;
+    }
+}
+function formatJsonItem(item) {
+    if (typeof item === 'string')
+        return item.trim() || '""';
+    if (typeof item === 'number' || item === null)
+        return `${item}`;
+    throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(JSON.stringify(item))} in the array, expected a string`);
+}
+const unquote = (text) => text.replace(/(?<=^|[\s,;=])(["'])(.*?)\1(?=$|[\s,;=])/g, (_match, _quote, content) => content.trim() || ',,');
+const GAP = Symbol('a dash without an item');
+const EMPTY_LINE = Symbol('an empty line');
+const isSeparator = (token) => token === ',' || token === ';';
+const isItem = (token) => typeof token === 'string' && !isSeparator(token);
+function tokenize(line) {
+    const words = line.match(/[,;]|[^\s,;]+/g) ?? [];
+    if (words.length === 0)
+        return [EMPTY_LINE];
+    if (words[0] !== '-' && words.includes('-'))
+        throw new reader/* InvalidValue */.h6('found a "-" between items. Ranges are not supported, so list each item');
+    return words.flatMap((word, index) => {
+        if (word !== '-')
+            return [word];
+        const next = words[index + 1];
+        return isItem(next) && next !== '-' ? [] : [GAP];
+    });
+}
+function readItems(tokens, warn) {
+    const items = [];
+    const describePlace = (index) => {
+        const [before, after] = [items.at(-1), tokens.slice(index).find(isItem)];
+        if (before && after)
+            return `between ${(0,reader/* quote */.hD)(before)} and ${(0,reader/* quote */.hD)(after)}`;
+        return before ? `after ${(0,reader/* quote */.hD)(before)}` : after ? `before ${(0,reader/* quote */.hD)(after)}` : 'in the list';
     };
-    reader.throwProblems();
-    return inputs;
+    let previous;
+    let hasWarned = false;
+    for (const [index, token] of tokens.entries()) {
+        if (token === EMPTY_LINE) {
+            if (items.length > 0 && !hasWarned)
+                warn(`found an empty line ${describePlace(index)}. If a variable is unset, an item is missing`);
+            hasWarned = true;
+            continue;
+        }
+        if (token === GAP || (isSeparator(token) && !isItem(previous)))
+            throw new reader/* InvalidValue */.h6(`found an empty item ${describePlace(index)}. Is a variable unset?`);
+        if (isItem(token)) {
+            items.push(token);
+            hasWarned = false;
+        }
+        previous = token;
+    }
+    if (isSeparator(previous))
+        throw new reader/* InvalidValue */.h6(`found an empty item ${describePlace(tokens.length)}. Either a variable is unset, or the list has a trailing separator to remove`);
+    return items;
 }
-/** Reads the inputs that gate and canary share. Throws nothing, because the canary has others to read. */
-function readClusterInputs(reader) {
-    const defaultPort = reader.readOptional('default-port', '9324', parsePort);
-    return {
-        peers: reader.read('peers', (text) => (0,_peers_js__WEBPACK_IMPORTED_MODULE_0__/* .parsePeers */ .n)(text, defaultPort)) ?? [],
-        defaultPort,
-        raft: reader.readOptional('raft-port', '', parseRaftPort),
-        capability: reader.readOptional('capability', 'htfifo', parseWord),
-        timeoutMs: reader.readOptional('timeout', '3s', parseTimeout),
-        waitMs: reader.readOptional('wait', '0s', parseDuration),
-    };
+function expectAtMost(limit, items, plural) {
+    if (items.length > limit)
+        throw new reader/* InvalidValue */.h6(`found ${items.length.toLocaleString('en-US')} ${plural}, but the limit is ${limit.toLocaleString('en-US')}`);
 }
-const parseWord = (text) => (0,_reader_js__WEBPACK_IMPORTED_MODULE_1__/* .expectMatch */ .rV)(text, /^[\w.-]+$/, 'one word');
-/** Reads the name of a partitioned queue. Like that of each FIFO queue, it ends in `.fifo`. */
-const parseQueue = (text) => (0,_reader_js__WEBPACK_IMPORTED_MODULE_1__/* .expectMatch */ .rV)(text, /^[\w-]+\.fifo$/, 'the name of a FIFO queue, such as orders.fifo');
-function parseQueues(text) {
-    if (!text)
-        return [];
-    const queues = (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .splitList */ .r)(text, 'a queue').map(parseQueue);
-    const twice = queues.find((name, index) => queues.indexOf(name) < index);
-    if (twice)
-        throw new Error(`found ${twice} twice, expected each queue once`);
-    return queues;
+function expectUnique(items) {
+    const seen = new Set();
+    for (const item of items) {
+        if (seen.has(item))
+            throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(item)} twice. List each item once`);
+        seen.add(item);
+    }
 }
+
+;// CONCATENATED MODULE: ./src/inputs/peers.ts
+
+
+
+function parsePeers(lists, defaultPort, warn) {
+    const itemsByList = lists.map((list) => parseList(list.replaceAll(' = ', '='), warn));
+    if (lists.length === 0)
+        throw new reader/* InvalidValue */.h6(`required. List every node, ${EXAMPLES}`);
+    if (itemsByList.some((items) => items.length === 0))
+        throw new reader/* InvalidValue */.h6(`found no nodes. Is a variable unset? List every node, ${EXAMPLES}`);
+    const items = itemsByList.flat();
+    expectAtMost(model/* MAX_NODES */.nm, items, 'nodes');
+    const nodes = items.map((item) => parseNode(item, defaultPort));
+    expectUnique(nodes.flatMap(({ name, url }) => [name || (0,model/* formatAddress */.M0)(url), url.href]));
+    return nodes;
+}
+const EXAMPLES = 'such as kv01, kv01:9324, n1=kv01 or http://kv01:9324';
+const LABELED = /^([\w.:[\]-]+)=(.*)$/;
+const HOST_AND_PORT = /^(\w[\w.-]*|\[[\da-f:]+\])(:[1-9]\d*)?\/$/i;
+const BASE_URL = /^https?:\/\/[\w[][\w.:/[\]-]*$/i;
+function parseNode(item, defaultPort) {
+    const [, name = '', address = item] = LABELED.exec(item) ?? [];
+    if (!address)
+        throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(item)} without an address. Is a variable unset?`);
+    const base = address.replace(/(\/sqs_health)?\/?$/, '/');
+    const [, host, port = `:${defaultPort}`] = HOST_AND_PORT.exec(base) ?? [];
+    const href = host ? `http://${host}${port}/` : base;
+    const url = BASE_URL.test(href) ? URL.parse(href) : null;
+    if (!url)
+        throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(item)}, expected a node ${EXAMPLES}`);
+    if (/^(\d+\.){3}\d+$/.test(url.hostname) && !address.includes(url.hostname))
+        throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(item)}, which would be read as ${url.hostname}. Use a host name, or four decimal numbers without leading zeros`);
+    return { name, url, isListed: true };
+}
+
+;// CONCATENATED MODULE: ./src/inputs/ports.ts
+
+
+const DEFAULT_RAFT = { mode: 'best-effort', ports: [50_051] };
 function parsePort(text, alternative = '') {
     const port = Number(text);
     if (Number.isInteger(port) && port > 0 && port < 65_536)
         return port;
-    throw new Error(`found "${text}", expected a port from 1 to 65535${alternative}`);
+    throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(text)}, expected a port from 1 to 65535${alternative}`);
 }
-function parseRaftPort(text) {
-    if (!text)
-        return { mode: 'best-effort', ports: [50_051] };
-    if (text === 'none')
-        return { mode: 'off', ports: [] };
-    const ports = text.split(',').map((port) => parsePort(port, ', or none'));
-    return { mode: 'strict', ports };
-}
-const TIME = 'a time such as 500ms, 3s or 10m';
-function parseDuration(text) {
-    (0,_reader_js__WEBPACK_IMPORTED_MODULE_1__/* .expectMatch */ .rV)(text, /^\d{1,6}(ms|s|m)$/, TIME);
-    const unitMs = text.endsWith('ms') ? 1 : text.endsWith('s') ? 1_000 : 60_000;
-    return Math.min(Number.parseInt(text, 10) * unitMs, 2 ** 31 - 1); // No timer takes more.
-}
-/** A timeout of 0 would always be over. */
-const parseTimeout = (text) => parseDuration((0,_reader_js__WEBPACK_IMPORTED_MODULE_1__/* .expectMatch */ .rV)(text, /[1-9]/, TIME));
-
-
-/***/ }),
-
-/***/ 4233:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   r: () => (/* binding */ splitList)
-/* harmony export */ });
-/**
- * Splits a list at commas, spaces and line breaks. Throws an error where nothing stands beside a comma: a
- * variable was probably not set, and an item of the list would be missed.
- */
-function splitList(list, item) {
-    const entries = list.split(/\s*,\s*|\s+/);
-    const gap = entries.indexOf('');
-    if (gap < 0)
-        return entries;
-    const before = entries[gap - 1] ?? 'the start';
-    const after = entries.slice(gap).find(Boolean) ?? 'the end';
-    throw new Error(`found nothing between ${before} and ${after}, expected ${item}. Is a variable not set?`);
+function parseRaftPorts(values, warn) {
+    const lists = values.map((value) => parseList(value, warn));
+    const lastNone = lists.findLastIndex((list) => /^none$/i.test(list.join()));
+    const items = lists.slice(lastNone + 1).flat();
+    if (items.length === 0)
+        return lastNone < 0 ? DEFAULT_RAFT : { mode: 'off', ports: [] };
+    const ports = items.map((item) => parsePort(item, ', or none by itself'));
+    return { mode: 'strict', ports: [...new Set(ports)] };
 }
 
-
-/***/ }),
-
-/***/ 7356:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   c: () => (/* binding */ addressOf),
-/* harmony export */   n: () => (/* binding */ parsePeers)
-/* harmony export */ });
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4233);
+;// CONCATENATED MODULE: ./src/inputs/queues.ts
 
 
-/** Names a URL as people do: `kv01:9324`, or `front/kv01` without a port if it is the usual one. */
-const addressOf = (url) => (url.host + url.pathname).replace(/\/$/, '');
-/** Reads a list such as `n1=kv01, kv02:9325, n3=https://kv03.example`. */
-function parsePeers(list, defaultPort) {
-    if (!list)
-        throw new Error(`found nothing, expected ${EXAMPLES}`);
-    // There may be a password before the @, so nothing of the list is repeated.
-    if (list.includes('@'))
-        throw new Error(`found an @, expected ${EXAMPLES}`);
-    // "n1 = kv01" is one node. In "n1= kv02", the address of n1 is missing: a variable was not set.
-    const entries = (0,_list_js__WEBPACK_IMPORTED_MODULE_1__/* .splitList */ .r)(list.replaceAll(' = ', '='), 'a node');
-    const nodes = entries.map((entry) => parseNode(entry, defaultPort));
-    const namesAndUrls = nodes.flatMap(({ name, url }) => [name || addressOf(url), url.href]);
-    const twice = namesAndUrls.find((text, index) => namesAndUrls.indexOf(text) < index);
-    if (twice)
-        throw new Error(`found ${twice} twice, expected a name and an address of its own for each node`);
-    return nodes;
+
+const MAX_NAME_LENGTH = 80;
+function parseQueues(lists, warn) {
+    const names = lists.flatMap((list) => {
+        const names = parseList(list, warn).map((item) => parseQueueName(lastPathSegment(item)));
+        expectUnique(names);
+        return names;
+    });
+    const unique = [...new Set(names)];
+    expectAtMost(model/* MAX_QUEUES */.M, unique, 'queues');
+    return unique;
 }
-const EXAMPLES = 'nodes such as kv01, kv01:9324, n1=kv01 or http://kv01:9324';
-const HOST = /^(\w[\w.-]*|\[[\da-f:]+\])(:[1-9]\d*)?$/i;
-const BASE_URL = /^https?:\/\/[\w[][\w.:/[\]-]*$/i;
-/** Reads `host`, `host:port` or a base URL, with an optional `name=` in front. */
-function parseNode(entry, defaultPort) {
-    const [, name = '', address = entry] = /^([\w.-]+)=(.+)$/.exec(entry) ?? [];
-    const [, host, port = `:${defaultPort}`] = HOST.exec(address) ?? [];
-    // Some paste the whole address of the health report.
-    const base = host ? `http://${host}${port}` : address.replace(/(\/sqs_health)?\/?$/, '/');
-    const url = BASE_URL.test(base) ? URL.parse(base) : null;
-    // A URL turns 10.0.0.010 into 10.0.0.8.
-    if (!url || ((0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIPv4)(url.hostname) && !address.includes(url.hostname)))
-        throw new Error(`found "${entry}", expected ${EXAMPLES}`);
-    return { name, url, isListed: true };
+function parseQueueName(name) {
+    (0,reader/* expectMatch */.rV)(name, /^[\w-]+\.fifo$/, 'the name of a FIFO queue, such as orders.fifo');
+    if (name.length <= MAX_NAME_LENGTH)
+        return name;
+    throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(name)}, which has ${name.length} characters. elastickv allows at most ${MAX_NAME_LENGTH}`);
+}
+const lastPathSegment = (item) => /^https?:\/\/.+\/([^/]+)\/?$/i.exec(item)?.[1] ?? item;
+
+;// CONCATENATED MODULE: ./src/inputs/inputs.ts
+
+
+
+
+
+const DEFAULTS = {
+    timeout: '3s',
+    wait: '0s',
+    region: 'us-east-1',
+    'default-port': '9324',
+    capability: 'htfifo',
+};
+function readInputs(reader) {
+    const inputs = {
+        ...readSharedInputs(reader),
+        queues: reader.readAll('queues', [], parseQueues),
+        credentials: readCredentials(reader),
+    };
+    reader.throwErrors();
+    return inputs;
+}
+function readSharedInputs(reader) {
+    const read = (name, parse) => reader.read(name, DEFAULTS[name], parse);
+    const defaultPort = read('default-port', parsePort);
+    return {
+        peers: reader.readAll('peers', [], (lists, warn) => parsePeers(lists, defaultPort, warn)),
+        defaultPort,
+        raft: reader.readAll('raft-port', DEFAULT_RAFT, parseRaftPorts),
+        capability: read('capability', parseWord),
+        timeoutMs: read('timeout', parseTimeout),
+        waitMs: read('wait', parseDuration),
+        region: read('region', parseWord),
+        warnings: reader.warnings,
+    };
+}
+const parseWord = (text) => (0,reader/* expectMatch */.rV)(text, /^[\w.-]+$/, 'a single word');
+function readCredentials(reader) {
+    const [id, secret] = ['access-key-id', 'secret-access-key'];
+    const accessKeyId = reader.read(id, '', String);
+    const secretAccessKey = reader.read(secret, '', String);
+    if (!accessKeyId && !secretAccessKey)
+        return undefined;
+    const [missing, given] = accessKeyId ? [secret, id] : [id, secret];
+    if (!accessKeyId || !secretAccessKey)
+        reader.reject(missing, `empty, but ${reader.source.labelOf(given)} is set. Set both or neither. Is a secret unset?`);
+    else if (/[^!-~]/.test(accessKeyId))
+        reader.reject(id, 'found whitespace or a non-ASCII character, expected an access key ID');
+    return { accessKeyId, secretAccessKey };
 }
 
 
@@ -196,48 +368,54 @@ function parseNode(entry, defaultPort) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   dz: () => (/* binding */ InputError),
+/* harmony export */   h6: () => (/* binding */ InvalidValue),
+/* harmony export */   hD: () => (/* binding */ quote),
 /* harmony export */   i_: () => (/* binding */ InputReader),
 /* harmony export */   rV: () => (/* binding */ expectMatch)
 /* harmony export */ });
-/* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1210);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 
-/** Tells the user what is wrong with the inputs, in a line for each. */
-class InputError extends Error {
+class InvalidValue extends Error {
 }
-/** Reads inputs, and collects what is wrong with them, so that the user learns all of it at once. */
 class InputReader {
-    problems = [];
-    textOf;
-    /** By default, the inputs are those that GitHub's runner gives to an action. */
-    constructor(textOf = _actions_core__WEBPACK_IMPORTED_MODULE_0__/* .getInput */ .V4) {
-        this.textOf = textOf;
+    source;
+    errors = [];
+    warnings = [];
+    constructor(source) {
+        this.source = source;
     }
-    /** Reads an input. Returns nothing if it is wrong. */
-    read(name, parse) {
+    readAll(name, placeholder, parse) {
+        const label = this.source.labelOf(name);
+        const values = this.source.valuesOf(name).map((value) => value.trim());
         try {
-            return parse(this.textOf(name).trim());
+            return parse(values, (message) => this.warnings.push(`${label}: ${message}`));
         }
         catch (error) {
-            this.problems.push(`${name}: ${error.message}`);
-            return;
+            if (!(error instanceof InvalidValue))
+                throw error;
+            this.reject(name, error.message);
+            return placeholder;
         }
     }
-    /** Reads an input that has a default. That counts if the input is empty, or wrong. */
-    readOptional(name, byDefault, parse) {
-        return this.read(name, (text) => parse(text || byDefault)) ?? parse(byDefault);
+    read(name, defaultValue, parse) {
+        return this.readAll(name, parse(defaultValue), (values) => parse(values.at(-1) || defaultValue));
     }
-    /** Throws an InputError if an input was wrong. */
-    throwProblems() {
-        if (this.problems.length > 0)
-            throw new InputError(this.problems.join('\n'));
+    reject(name, message) {
+        this.errors.push(`${this.source.labelOf(name)}: ${message}`);
+    }
+    throwErrors() {
+        if (this.errors.length > 0)
+            throw new _model_js__WEBPACK_IMPORTED_MODULE_0__/* .InputError */ .dz(this.errors);
     }
 }
-/** Returns a text if it has the expected form. */
+function quote(value) {
+    const text = value.length > 100 ? `${value.slice(0, 99)}…` : value;
+    return `"${text.replace(/\p{C}/gu, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)}"`;
+}
 function expectMatch(text, pattern, expected) {
     if (pattern.test(text))
         return text;
-    throw new Error(`found "${text}", expected ${expected}`);
+    throw new InvalidValue(`found ${quote(text)}, expected ${expected}`);
 }
 
 
@@ -247,12 +425,28 @@ function expectMatch(text, pattern, expected) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   i: () => (/* binding */ isReady),
-/* harmony export */   j: () => (/* binding */ isBehindReverseProxy)
+/* harmony export */   M: () => (/* binding */ MAX_QUEUES),
+/* harmony export */   M0: () => (/* binding */ formatAddress),
+/* harmony export */   Wq: () => (/* binding */ MAX_WAVES),
+/* harmony export */   dz: () => (/* binding */ InputError),
+/* harmony export */   i_: () => (/* binding */ isReady),
+/* harmony export */   jI: () => (/* binding */ isBehindReverseProxy),
+/* harmony export */   nm: () => (/* binding */ MAX_NODES),
+/* harmony export */   xv: () => (/* binding */ VERSION)
 /* harmony export */ });
-/** An `https` URL or a path implies a reverse proxy: elastickv serves only plain HTTP at `/`. */
+const VERSION = '1.0.0';
+const MAX_NODES = 1_000;
+const MAX_QUEUES = 1_000;
+const MAX_WAVES = 3;
 const isBehindReverseProxy = ({ url }) => url.protocol === 'https:' || url.pathname !== '/';
-/** A node is ready when it advertises the capability. */
+const formatAddress = (url) => (url.host + url.pathname).replace(/\/$/, '');
+class InputError extends Error {
+    errors;
+    constructor(errors) {
+        super(errors.join('\n'));
+        this.errors = errors;
+    }
+}
 const isReady = ({ health }) => health.status === 'advertises';
 
 
@@ -265,22 +459,23 @@ const isReady = ({ health }) => health.status === 'advertises';
 /* harmony export */   I: () => (/* binding */ kindOf)
 /* harmony export */ });
 /* unused harmony export FAILURE_KINDS */
-/** The only place where a failure code gets its meaning for the verdict. */
 const FAILURE_KINDS = {
     'too-old': 'not-ready',
     'too-old-image': 'not-ready',
     'missing-capability': 'not-ready',
     unhealthy: 'not-ready',
+    'down-after-not-ready': 'not-ready',
     refused: 'outage',
     'all-refused': 'outage',
+    'sqs-port-closed': 'outage',
     'tunnel-refused': 'outage',
     reset: 'outage',
     'tunnel-reset': 'outage',
     'connect-failed': 'outage',
     'response-timeout': 'outage',
     'server-error': 'outage',
+    'down-behind-proxy': 'outage',
     'not-a-member': 'outage',
-    'sqs-port-closed': 'configuration',
     'multiple-addresses': 'configuration',
     'dns-error': 'configuration',
     'member-dns-error': 'configuration',
@@ -290,15 +485,19 @@ const FAILURE_KINDS = {
     'not-http': 'configuration',
     'bad-certificate': 'configuration',
     'proxy-error': 'configuration',
+    'proxy-upstream-error': 'configuration',
     'login-required': 'configuration',
-    'invalid-response': 'configuration',
+    'unexpected-status': 'configuration',
+    'invalid-body': 'configuration',
+    'oversized-body': 'configuration',
     'request-failed': 'configuration',
     'membership-mismatch': 'membership',
     'raft-unavailable': 'membership',
     'unprobed-members': 'membership',
     'single-node': 'membership',
+    'discovery-incomplete': 'membership',
+    'too-many-nodes': 'limit',
 };
-/** The kind of a failure, if there is one. */
 const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 
 
@@ -308,7 +507,6 @@ const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Ic: () => (/* binding */ locateMembers),
 /* harmony export */   U9: () => (/* binding */ isLoopback),
 /* harmony export */   X5: () => (/* binding */ endpointOf),
 /* harmony export */   qP: () => (/* binding */ mergeMembers),
@@ -317,27 +515,17 @@ const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 
-/** Identifies a node's host. All names that resolve to the same address get the same value. */
 const hostOf = ({ resolvedAddress, url }) => resolvedAddress ?? url.hostname;
-/**
- * Identifies a node: two names with the same address and port are one node. The exceptions are a
- * reverse proxy and port 80 (an ingress), which can route by host name or path.
- */
-const endpointOf = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .j)(node) || node.url.port === ''
+const endpointOf = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) || node.url.port === ''
     ? node.url.href
     : `${hostOf(node)}:${node.url.port}`;
-/** Whether a node's address is the runner itself: a test container or an SSH tunnel. */
 const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAddress);
-/** Merges member lists in linear time, keeping the order in which IDs first appear. */
-function mergeMembers(lists) {
-    const hostsById = new Map();
-    for (const list of lists)
-        for (const { id, host } of list)
-            addTo(hostsById, id, host);
-    return [...hostsById].flatMap(([id, hosts]) => [...hosts].map((host) => ({ id, host })));
-}
-/** Matches members to hosts, using the DNS results of the probes. */
-function locateMembers(members, probed) {
+function mergeMembers(probed) {
+    const namesById = new Map();
+    for (const node of probed)
+        for (const { id, host } of node.latestMembers)
+            addTo(namesById, id, host);
+    const members = [...namesById].flatMap(([id, names]) => [...names].map((host) => ({ id, host })));
     const hostsByName = new Map(probed.map((node) => [node.url.hostname, hostOf(node)]));
     const resolve = ({ host }) => hostsByName.get(host) ?? host;
     const hostsById = new Map();
@@ -345,7 +533,6 @@ function locateMembers(members, probed) {
         addTo(hostsById, member.id, resolve(member));
     return { members, hostsById, hosts: new Set(members.map(resolve)), resolve };
 }
-/** Maps each host name that has exactly one member to that member's Raft ID. */
 function findRaftIds(members) {
     const ids = new Map();
     for (const { id, host } of members)
@@ -360,7 +547,46 @@ function addTo(sets, key, value) {
 
 /***/ }),
 
-/***/ 5429:
+/***/ 2996:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   O$: () => (/* binding */ mergeAnswers),
+/* harmony export */   S2: () => (/* binding */ findRetryable),
+/* harmony export */   ue: () => (/* binding */ hasMajority)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+
+const PRECEDENCE = {
+    missing: 0,
+    'not-partitioned': 1,
+    partitioned: 2,
+    unauthorized: 3,
+    unavailable: 4,
+    'unexpected-response': 5,
+    'no-response': 6,
+    'not-queried': 7,
+};
+function mergeAnswers(answers) {
+    const best = new Map();
+    for (const answer of answers) {
+        const other = best.get(answer.name);
+        if (!other || PRECEDENCE[answer.state] < PRECEDENCE[other.state])
+            best.set(answer.name, answer);
+    }
+    return [...best.values()];
+}
+function findRetryable(queues, evaluation) {
+    const unconfirmed = queues.filter(({ state }) => state !== 'partitioned');
+    const canRecover = unconfirmed.every(({ state }) => state === 'unavailable') && hasMajority(evaluation);
+    return canRecover ? unconfirmed.map(({ name }) => name) : [];
+}
+const hasMajority = ({ nodes }) => nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length > nodes.length / 2;
+
+
+/***/ }),
+
+/***/ 6176:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -373,47 +599,192 @@ __nccwpck_require__.d(__webpack_exports__, {
 const promises_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:timers/promises");
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/policy/identity.ts
+var identity = __nccwpck_require__(5446);
 ;// CONCATENATED MODULE: ./src/policy/discovery.ts
 
-/** Returns a node to probe for each member host that has not been probed directly. */
-function findUnprobedNodes(probed, members, inputs) {
-    // A reverse proxy may forward to a different node than the member on its own host.
-    const direct = probed.filter((node) => !(0,model/* isBehindReverseProxy */.j)(node));
-    const hosts = new Set(members.map(({ host }) => host));
-    for (const { url } of direct)
-        hosts.delete(url.hostname);
+
+function planNextWave(probed, inputs) {
+    const cluster = (0,identity/* mergeMembers */.qP)(probed);
+    const hosts = findUnprobedHosts(probed, cluster);
+    if (exceedsNodeLimit(probed, cluster, hosts))
+        return [];
     const port = inferSqsPort(inputs);
-    return [...hosts].flatMap((host) => {
-        // A host that is invalid in a URL can't be probed. The coverage check reports its member.
-        const url = URL.parse(`http://${host}:${port}`);
-        return url ? [{ name: '', url, isListed: false }] : [];
-    });
+    return [...hosts].map((host) => ({
+        name: '',
+        url: new URL(`http://${host}:${port}`),
+        isListed: false,
+    }));
 }
-/** The port that all listed nodes share, or else `default-port`. */
+function checkLimits(probed, required, cluster) {
+    const hosts = findUnprobedHosts(probed, cluster);
+    if (required.length > model/* MAX_NODES */.nm || exceedsNodeLimit(probed, cluster, hosts))
+        return { code: 'too-many-nodes' };
+    const members = cluster.members.filter(({ host }) => hosts.has(host));
+    return members.length > 0 ? { code: 'discovery-incomplete', members } : undefined;
+}
+function findUnprobedHosts(probed, { members }) {
+    const hosts = new Set(members
+        .map(({ host }) => host)
+        .filter((host) => URL.parse(`http://${host}`)?.hostname === host));
+    for (const node of probed)
+        if (!(0,model/* isBehindReverseProxy */.jI)(node))
+            hosts.delete(node.url.hostname);
+    return hosts;
+}
+function exceedsNodeLimit(probed, cluster, unprobed) {
+    const discoveredCount = probed.filter(({ isListed }) => !isListed).length + unprobed.size;
+    return (Math.max(cluster.hostsById.size, discoveredCount) > model/* MAX_NODES */.nm ||
+        probed.some(({ membership }) => membership.isOversized));
+}
 function inferSqsPort({ peers, defaultPort }) {
-    const ports = new Set(peers.map((node) => ((0,model/* isBehindReverseProxy */.j)(node) ? defaultPort : Number(node.url.port || 80))));
+    const ports = new Set(peers.map((node) => ((0,model/* isBehindReverseProxy */.jI)(node) ? defaultPort : Number(node.url.port || 80))));
     const [port = defaultPort] = ports;
     return ports.size === 1 ? port : defaultPort;
 }
 
-;// CONCATENATED MODULE: ./src/policy/queues.ts
-/** Nodes of one cluster agree, but `peers` may mix two, so a definite "no" outranks a "yes". */
-const PRECEDENCE = ['missing', 'not partitioned', 'partitioned', 'forbidden'];
-/** Combines the nodes' answers about one queue. */
-const mergeAnswers = (name, answers) => ({
-    name,
-    state: PRECEDENCE.find((state) => answers.includes(state)) ?? 'unknown',
-});
-
 // EXTERNAL MODULE: ./src/policy/failures.ts
 var failures = __nccwpck_require__(1723);
-// EXTERNAL MODULE: ./src/policy/identity.ts
-var identity = __nccwpck_require__(5446);
+;// CONCATENATED MODULE: ./src/policy/history.ts
+
+
+
+const NO_HISTORY = { memberLists: new Map(), notReady: new Map() };
+function recall({ memberLists, notReady }, result) {
+    const { members } = result.membership;
+    const earlierFailures = (0,model/* isReady */.i_)(result) ? [] : keysOf(result).map((key) => notReady.get(key));
+    return {
+        ...result,
+        latestMembers: members.length > 0 ? members : (memberLists.get(result.url.href) ?? []),
+        earlierFailure: earlierFailures.find(Boolean),
+    };
+}
+function remember(history, probed, required) {
+    const memberLists = new Map(history.memberLists);
+    for (const { url, latestMembers } of probed)
+        memberLists.set(url.href, latestMembers);
+    const notReady = new Map(history.notReady);
+    for (const key of probed.filter(model/* isReady */.i_).flatMap(keysOf))
+        notReady.delete(key);
+    for (const node of required) {
+        const { failure } = node.health;
+        if (failure && (0,failures/* kindOf */.I)(failure) === 'not-ready')
+            for (const key of keysOf(node))
+                notReady.set(key, failure);
+    }
+    return { memberLists, notReady };
+}
+const keysOf = (node) => [node.url.href, (0,identity/* endpointOf */.X5)(node)];
+
+// EXTERNAL MODULE: ./src/policy/queues.ts
+var policy_queues = __nccwpck_require__(2996);
+;// CONCATENATED MODULE: ./src/policy/agreement.ts
+
+
+function createAgreementCheck(probed, cluster, mode) {
+    const claimedHosts = findHostsClaimedByOthers(probed, cluster);
+    return (node) => {
+        const members = mode === 'strict' ? node.membership.members : node.latestMembers;
+        if (members.length === 0)
+            return mode === 'strict' && (0,model/* isReady */.i_)(node) ? node.membership.failure : undefined;
+        const host = (0,identity/* hostOf */.w4)(node);
+        const disagrees = mode === 'strict'
+            ? new Set(members.map(({ id }) => id)).size < cluster.hostsById.size
+            : claimedHosts.has(host) && members.every((member) => cluster.resolve(member) === host);
+        return disagrees ? { code: 'membership-mismatch', members } : undefined;
+    };
+}
+function findHostsClaimedByOthers(probed, cluster) {
+    const claimed = new Set();
+    for (const node of probed) {
+        const hosts = new Set(node.latestMembers.map(cluster.resolve));
+        const isMember = hosts.delete((0,identity/* hostOf */.w4)(node));
+        if (isMember)
+            for (const host of hosts)
+                claimed.add(host);
+    }
+    return claimed;
+}
+
+;// CONCATENATED MODULE: ./src/policy/coverage.ts
+
+function checkCoverage(required, cluster, discovery, mode) {
+    const nodes = [...new Map(required.map((node) => [(0,identity/* endpointOf */.X5)(node), node])).values()];
+    if (discovery === 'members') {
+        const members = findUnmatchedMembers(nodes, cluster);
+        if (members.length > 0)
+            return { code: 'unprobed-members', members };
+    }
+    if (discovery === 'count-only' && nodes.length < cluster.hostsById.size)
+        return { code: 'unprobed-members', members: cluster.members };
+    const isLoneAddress = nodes.length === 1 && !nodes.every(identity/* isLoopback */.U9);
+    if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
+        return { code: 'single-node' };
+    return undefined;
+}
+function findUnmatchedMembers(nodes, { members, hostsById }) {
+    const freeNodes = new Map();
+    const adjust = (host, change) => freeNodes.set(host, (freeNodes.get(host) ?? 0) + change);
+    for (const node of nodes)
+        adjust((0,identity/* hostOf */.w4)(node), 1);
+    const candidates = [...hostsById].toSorted(([, a], [, b]) => a.size - b.size);
+    const unmatched = new Set();
+    for (const [id, hosts] of candidates) {
+        const host = [...hosts].find((host) => freeNodes.get(host));
+        if (host === undefined)
+            unmatched.add(id);
+        else
+            adjust(host, -1);
+    }
+    return members.filter(({ id }) => unmatched.has(id));
+}
+
+;// CONCATENATED MODULE: ./src/policy/diagnosis.ts
+
+
+
+const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout']);
+function createDiagnosis(required, cluster) {
+    const { members, hosts } = cluster;
+    const isStandalone = required.length === 1 && members.length < 2;
+    const haveAllRefused = required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused');
+    const doPeersMatchMembers = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
+    const answered = required.filter((node) => (0,model/* isReady */.i_)(node) || (0,failures/* kindOf */.I)(node.health.failure) === 'not-ready');
+    const workingProxies = new Set(answered.map(({ proxy }) => proxy).filter(Boolean));
+    const isNotAMember = (node) => doPeersMatchMembers &&
+        node.resolvedAddress !== undefined &&
+        !(0,model/* isBehindReverseProxy */.jI)(node) &&
+        !hosts.has(node.resolvedAddress);
+    const refine = (node, failure) => {
+        const { code } = failure;
+        const isTunnel = node.name !== '' && (0,identity/* isLoopback */.U9)(node);
+        if (code === 'too-old' && isStandalone && (0,identity/* isLoopback */.U9)(node))
+            return { ...failure, code: 'too-old-image' };
+        if (code === 'dns-error' && !node.isListed)
+            return { ...failure, code: 'member-dns-error' };
+        if (code === 'refused' && node.membership.members.length > 0)
+            return { code: 'sqs-port-closed' };
+        if (code === 'refused' && isTunnel)
+            return { code: 'tunnel-refused' };
+        if (code === 'reset' && isTunnel)
+            return { code: 'tunnel-reset' };
+        if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
+            return { ...failure, code: 'down-behind-proxy' };
+        if (NO_RESPONSE.has(code) && isNotAMember(node))
+            return { code: 'not-a-member', members, cause: failure };
+        return haveAllRefused ? { code: 'all-refused' } : failure;
+    };
+    return (node, failure) => {
+        const refined = refine(node, failure);
+        const wasNotReady = node.earlierFailure && (0,failures/* kindOf */.I)(refined) === 'outage';
+        return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined;
+    };
+}
+
 ;// CONCATENATED MODULE: ./src/policy/required-nodes.ts
 
 
 
-/** Decides whether the reported members can be probed from the runner, or only counted. */
 function classifyDiscovery(probed, cluster, mode) {
     if (mode === 'off')
         return 'off';
@@ -422,11 +793,6 @@ function classifyDiscovery(probed, cluster, mode) {
     const areMembersRoutable = probed.some((node) => node.isListed ? cluster.hosts.has((0,identity/* hostOf */.w4)(node)) : runsElastickv(node));
     return areMembersRoutable || mode === 'strict' ? 'members' : 'count-only';
 }
-/**
- * Returns the listed nodes, followed by the discovered ones. A member on a host that is already
- * covered is probably the same node under another address, so it is added only if it alone
- * reports not ready.
- */
 function findRequiredNodes(probed, discovery) {
     const required = probed.filter(({ isListed }) => isListed);
     if (discovery !== 'members')
@@ -444,117 +810,8 @@ function findRequiredNodes(probed, discovery) {
     }
     return required;
 }
-/** Whether elastickv itself reported that it is not ready. */
-const reportsNotReady = ({ health }) => (0,failures/* kindOf */.I)(health.failure) === 'not-ready';
-const runsElastickv = (node) => (0,model/* isReady */.i)(node) || reportsNotReady(node) || node.membership.members.length > 0;
-
-;// CONCATENATED MODULE: ./src/policy/agreement.ts
-
-/**
- * Returns a check that a ready node belongs to the same cluster as the others. In strict mode, it
- * must report every member. Otherwise, it only must not have been rebuilt as a single-node cluster.
- */
-function createAgreementCheck(probed, cluster, mode) {
-    const claimedHosts = findHostsClaimedByOthers(probed, cluster);
-    return (node) => {
-        const { members, failure } = node.membership;
-        if (members.length === 0)
-            return mode === 'strict' ? failure : undefined;
-        const host = (0,identity/* hostOf */.w4)(node);
-        const disagrees = mode === 'strict'
-            ? new Set(members.map(({ id }) => id)).size < cluster.hostsById.size
-            : claimedHosts.has(host) && members.every((member) => cluster.resolve(member) === host);
-        return disagrees ? { code: 'membership-mismatch', members } : undefined;
-    };
-}
-/** Compares hosts rather than Raft IDs, because two clusters in one list can share IDs. */
-function findHostsClaimedByOthers(probed, cluster) {
-    const claimed = new Set();
-    for (const node of probed) {
-        const hosts = new Set(node.membership.members.map(cluster.resolve));
-        // A removed node that is still running reports the members without itself. Ignore its list.
-        const isMember = hosts.delete((0,identity/* hostOf */.w4)(node));
-        if (isMember)
-            for (const host of hosts)
-                claimed.add(host);
-    }
-    return claimed;
-}
-
-;// CONCATENATED MODULE: ./src/policy/coverage.ts
-
-/** Returns a failure if anything indicates that the cluster has nodes other than the required ones. */
-function checkCoverage(required, cluster, discovery, mode) {
-    const nodes = [...new Map(required.map((node) => [(0,identity/* endpointOf */.X5)(node), node])).values()];
-    if (discovery === 'members') {
-        const members = findUnmatchedMembers(nodes, cluster);
-        if (members.length > 0)
-            return { code: 'unprobed-members', members };
-    }
-    if (discovery === 'count-only' && nodes.length < cluster.hostsById.size)
-        return { code: 'unprobed-members', members: cluster.members };
-    // A lone address may be a load balancer. On the loopback, it is usually an image under test.
-    const isLoneAddress = nodes.length === 1 && !nodes.every(identity/* isLoopback */.U9);
-    if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
-        return { code: 'single-node' };
-    return undefined;
-}
-/**
- * Pairs each member with a distinct node on its host, and returns the members left over. If kv01
- * runs two members, probing kv01:9324, kv02:9324 and kv02:9325 leaves one, although the counts match.
- */
-function findUnmatchedMembers(nodes, { members, hostsById }) {
-    const freeNodes = new Map();
-    const adjust = (host, change) => freeNodes.set(host, (freeNodes.get(host) ?? 0) + change);
-    for (const node of nodes)
-        adjust((0,identity/* hostOf */.w4)(node), 1);
-    // Members with one candidate host go first, so that a member with two can't take their node.
-    const candidates = [...hostsById].toSorted(([, a], [, b]) => a.size - b.size);
-    const unmatched = new Set();
-    for (const [id, hosts] of candidates) {
-        const host = [...freeNodes.keys()].find((host) => hosts.has(host) && freeNodes.get(host));
-        if (host === undefined)
-            unmatched.add(id);
-        else
-            adjust(host, -1);
-    }
-    return members.filter(({ id }) => unmatched.has(id));
-}
-
-;// CONCATENATED MODULE: ./src/policy/diagnosis.ts
-
-
-const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout']);
-/** Returns a function that makes a health failure more specific, given the rest of the cluster. */
-function createDiagnosis(required, cluster) {
-    const { members, hosts } = cluster;
-    const isStandalone = required.length === 1 && members.length < 2;
-    const haveAllRefused = required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused');
-    const doPeersMatchMembers = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
-    // A reverse proxy or an unresolved name could still lead to a member.
-    const isNotAMember = (node) => doPeersMatchMembers &&
-        node.resolvedAddress !== undefined &&
-        !(0,model/* isBehindReverseProxy */.j)(node) &&
-        !hosts.has(node.resolvedAddress);
-    return (node, failure) => {
-        const { code } = failure;
-        // A labeled loopback address, as in `kv03=127.0.0.1:9003`, suggests an SSH tunnel.
-        const isTunnel = node.name !== '' && (0,identity/* isLoopback */.U9)(node);
-        if (code === 'too-old' && isStandalone && (0,identity/* isLoopback */.U9)(node))
-            return { ...failure, code: 'too-old-image' };
-        if (code === 'dns-error' && !node.isListed)
-            return { ...failure, code: 'member-dns-error' };
-        if (code === 'refused' && node.membership.members.length > 0)
-            return { code: 'sqs-port-closed' };
-        if (code === 'refused' && isTunnel)
-            return { code: 'tunnel-refused' };
-        if (code === 'reset' && isTunnel)
-            return { code: 'tunnel-reset' };
-        if (NO_RESPONSE.has(code) && isNotAMember(node))
-            return { code: 'not-a-member', members, cause: failure };
-        return haveAllRefused ? { code: 'all-refused' } : failure;
-    };
-}
+const reportsNotReady = ({ health, earlierFailure }) => (0,failures/* kindOf */.I)(health.failure) === 'not-ready' || earlierFailure !== undefined;
+const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotReady(node) || node.latestMembers.length > 0;
 
 ;// CONCATENATED MODULE: ./src/policy/verdict.ts
 
@@ -564,29 +821,27 @@ function createDiagnosis(required, cluster) {
 
 
 
-/** Works out which nodes are required, and what is wrong with each of them or with the cluster. */
-function evaluate(probed, members, mode) {
-    const cluster = (0,identity/* locateMembers */.Ic)((0,identity/* mergeMembers */.qP)([members]), probed);
+
+function evaluate(probed, mode) {
+    const cluster = (0,identity/* mergeMembers */.qP)(probed);
     const discovery = classifyDiscovery(probed, cluster, mode);
     const required = findRequiredNodes(probed, discovery);
     const diagnose = createDiagnosis(required, cluster);
     const checkAgreement = createAgreementCheck(probed, cluster, mode);
+    const findFailure = (node) => {
+        const failure = node.health.failure && diagnose(node, node.health.failure);
+        return !failure || (0,failures/* kindOf */.I)(failure) === 'outage' ? (checkAgreement(node) ?? failure) : failure;
+    };
     const raftIds = (0,identity/* findRaftIds */.zL)(cluster.members);
     const nodes = required.map((node) => ({
         ...node,
         raftId: raftIds.get(node.url.hostname),
-        failure: node.health.failure ? diagnose(node, node.health.failure) : checkAgreement(node),
+        failure: findFailure(node),
     }));
-    const needsCoverage = nodes.some(model/* isReady */.i) && nodes.every((node) => (0,model/* isReady */.i)(node) || (0,failures/* kindOf */.I)(node.failure) === 'outage');
-    const clusterFailure = needsCoverage
-        ? checkCoverage(required, cluster, discovery, mode)
-        : undefined;
+    const clusterFailure = checkLimits(probed, required, cluster) ??
+        (nodes.some(model/* isReady */.i_) ? checkCoverage(required, cluster, discovery, mode) : undefined);
     return { nodes, discovery, clusterFailure };
 }
-/**
- * The gate passes if there is no failure. It passes with a warning if every failure is an outage
- * and every queue in `queues` already exists, because the release then creates none.
- */
 function decide(evaluation, queues = []) {
     if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
         return { ...evaluation, outcome: 'passed', queues: [] };
@@ -594,88 +849,87 @@ function decide(evaluation, queues = []) {
         return { ...evaluation, outcome: 'passed-with-warning', queues };
     return { ...evaluation, outcome: 'failed', queues };
 }
-/** Whether there is an outage and no other failure. */
 function hasOnlyOutages(evaluation) {
     const kinds = failureKinds(evaluation);
     return kinds.length > 0 && kinds.every((kind) => kind === 'outage');
 }
+const isWorthRetrying = (verdict) => verdict.outcome === 'failed' && !failureKinds(verdict).includes('limit');
 const failureKinds = ({ nodes, clusterFailure }) => [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => (0,failures/* kindOf */.I)(one) ?? []);
 const allExist = (queues) => queues.length > 0 && queues.every(({ state }) => state === 'partitioned');
 
 // EXTERNAL MODULE: ./src/probe/dns.ts
 var dns = __nccwpck_require__(7817);
 // EXTERNAL MODULE: ./src/probe/deadline.ts
-var probe_deadline = __nccwpck_require__(4304);
-// EXTERNAL MODULE: ./src/probe/errors.ts
-var errors = __nccwpck_require__(835);
-// EXTERNAL MODULE: ./src/probe/http.ts + 1 modules
-var http = __nccwpck_require__(3647);
+var deadline = __nccwpck_require__(4304);
+// EXTERNAL MODULE: ./src/probe/http.ts
+var http = __nccwpck_require__(7440);
 ;// CONCATENATED MODULE: ./src/probe/health.ts
 
-
-/** Asks a node for its health report. */
-async function probeHealth(node, capability, send, deadline) {
-    const headers = {
-        accept: 'application/json', // Otherwise, a new elastickv answers like an old one.
-        'user-agent': 'htfifo-gate', // Some proxies refuse a request without it.
+const createHealthRequest = (node) => ({
+    method: 'GET',
+    url: new URL('sqs_health', node.url),
+    headers: { accept: 'application/json' },
+});
+function parseHealth({ response, failure }, capability) {
+    if (!response)
+        return failed(failure.timeoutMs ? 'timeout' : 'unreachable', failure);
+    if (response.statusCode !== 200)
+        return failed('http-error', classifyStatus(response));
+    const body = `${response.body}`.trim();
+    const lacksCapability = {
+        code: capability === 'htfifo' ? 'too-old' : 'missing-capability',
+        evidence: capability,
     };
-    try {
-        return parseHealth(await send(node, { path: 'sqs_health', headers }, deadline), capability);
+    if (body === 'ok')
+        return failed('legacy', lacksCapability);
+    const isOversized = response.body.length > http/* MAX_BODY_BYTES */.YK;
+    const { capabilities, status = 'ok' } = (0,http/* parseJsonFields */.Xy)(response.body);
+    if (isOversized || !isStringArray(capabilities)) {
+        const code = isOversized ? 'oversized-body' : 'invalid-body';
+        const evidence = 'HTTP 200';
+        return failed('malformed', {
+            code: response.mayBeFromProxy ? 'proxy-error' : code,
+            evidence,
+            body,
+        });
     }
-    catch (error) {
-        const status = deadline.signal.aborted ? 'timeout' : 'unreachable';
-        return { status, capabilities: [], failure: (0,errors/* classifyError */.f)(error) };
+    if (status !== 'ok') {
+        const body = typeof status === 'string' ? status : JSON.stringify(status);
+        return failed('unhealthy', { code: 'unhealthy', body }, capabilities);
     }
-}
-/** Finds out what a response means. Only a clear yes is `advertises`. */
-function parseHealth(response, capability) {
-    const { statusCode, location, body } = response;
-    const text = `${body}`.trim();
-    const evidence = `HTTP ${statusCode} ${(location || text).slice(0, 60)}`.trim();
-    if (statusCode !== 200)
-        return { status: 'http-error', capabilities: [], failure: classifyStatus(response, evidence) };
-    const causeIfMissing = capability === 'htfifo' ? 'too-old' : 'missing-capability';
-    // Before there was a list of capabilities, this was the whole report.
-    if (text === 'ok')
-        return failed('legacy', causeIfMissing, capability);
-    const report = body.length <= http/* MAX_BODY_BYTES */.YK && parseJson(text);
-    const capabilities = report?.capabilities;
-    if (!Array.isArray(capabilities) || capabilities.some((item) => typeof item !== 'string'))
-        return failed('malformed', response.isProxied ? 'proxy-error' : 'invalid-response', evidence);
-    const { status = 'ok' } = report;
-    if (status !== 'ok')
-        return failed('unhealthy', 'unhealthy', `${status}`, capabilities);
     if (!capabilities.includes(capability))
-        return failed('missing-capability', causeIfMissing, capability, capabilities);
+        return failed('missing-capability', lacksCapability, capabilities);
     return { status: 'advertises', capabilities };
 }
-/** elastickv answers with the status 200 or not at all. So this finds out who else has answered. */
-function classifyStatus(response, evidence) {
-    const { statusCode, location = '', body, isProxied } = response;
-    if (isProxied)
-        return { code: 'proxy-error', evidence };
+function classifyStatus({ statusCode, location = '', body, mayBeFromProxy, }) {
+    const as = (code) => ({
+        code,
+        evidence: `HTTP ${statusCode}`,
+        body: location || `${body}`.trim(),
+    });
+    if (mayBeFromProxy)
+        return as((0,http/* isGatewayError */.xO)(statusCode) ? 'proxy-upstream-error' : 'proxy-error');
     if (/^https:.*\/sqs_health$/.test(location))
         return { code: 'https-redirect', evidence: location };
-    // Any other redirect leads to a page for people, which is usually a login.
     if (location || statusCode === 401 || statusCode === 403)
-        return { code: 'login-required', evidence };
-    // Servers for https answer a request by http in this way.
+        return as('login-required');
     if (statusCode === 400 && /https/i.test(`${body}`))
-        return { code: 'expects-https', evidence };
-    return { code: statusCode >= 500 ? 'server-error' : 'invalid-response', evidence };
+        return { code: 'expects-https' };
+    return as(statusCode >= 500 ? 'server-error' : 'unexpected-status');
 }
-const failed = (status, code, evidence, capabilities = []) => ({ status, capabilities, failure: { code, evidence } });
-function parseJson(text) {
-    try {
-        return JSON.parse(text);
-    }
-    catch {
-        return;
-    }
-}
+const isStringArray = (value) => Array.isArray(value) && value.every((item) => typeof item === 'string');
+const failed = (status, failure, capabilities = []) => ({
+    status,
+    capabilities,
+    failure,
+});
 
-// EXTERNAL MODULE: external "node:http2"
-var external_node_http2_ = __nccwpck_require__(2467);
+// EXTERNAL MODULE: external "node:events"
+var external_node_events_ = __nccwpck_require__(8474);
+// EXTERNAL MODULE: external "node:net"
+var external_node_net_ = __nccwpck_require__(7030);
+// EXTERNAL MODULE: ./src/probe/errors.ts
+var errors = __nccwpck_require__(835);
 ;// CONCATENATED MODULE: ./node_modules/@bufbuild/protobuf/dist/esm/wire/varint.js
 // Copyright 2008 Google Inc.  All rights reserved.
 //
@@ -1969,6 +2223,71 @@ function assertFloat32(arg) {
     }
 }
 
+;// CONCATENATED MODULE: ./src/probe/member-list.ts
+
+
+const PREFIX_BYTES = 5;
+const MAX_MESSAGE_BYTES = 1024 * 1024;
+class OversizedListError extends Error {
+}
+async function readMemberList(stream, reportingHost) {
+    return decodeList(await readMessage(stream)).map((member) => WILDCARD_HOSTS.has(member.host) ? { ...member, host: reportingHost } : member);
+}
+const WILDCARD_HOSTS = new Set(['0.0.0.0', '[::]']);
+async function readMessage(stream) {
+    const chunks = [];
+    let received = 0;
+    for await (const chunk of stream) {
+        chunks.push(chunk);
+        received += chunk.length;
+        const size = Math.max(received - PREFIX_BYTES, declaredLength(chunks[0] ?? chunk));
+        if (size > MAX_MESSAGE_BYTES)
+            throw new OversizedListError();
+    }
+    const frame = Buffer.concat(chunks);
+    const message = frame.subarray(PREFIX_BYTES);
+    if (message.length === 0 || message.length !== declaredLength(frame))
+        throw new Error('the response is empty or not gRPC');
+    return message;
+}
+const declaredLength = (frame) => frame.length >= PREFIX_BYTES && frame[0] === 0 ? frame.readUInt32BE(1) : 0;
+let lastList;
+const decodedMembers = new Map();
+function decodeList(message) {
+    if (!lastList?.message.equals(message)) {
+        const entries = readField(message, 1);
+        if (entries.length > model/* MAX_NODES */.nm)
+            throw new OversizedListError();
+        lastList = { message, members: entries.map(decodeMember) };
+    }
+    return lastList.members;
+}
+function decodeMember(entry) {
+    const key = entry.toString('latin1');
+    const cached = decodedMembers.get(key);
+    if (cached)
+        return cached;
+    const readString = (field) => Buffer.concat(readField(entry, field)).toString();
+    const address = readString(2).replace(/^:/, '0.0.0.0:');
+    const member = { id: readString(1), host: URL.parse(`http://${address}`)?.hostname ?? address };
+    if (decodedMembers.size >= 10 * model/* MAX_NODES */.nm)
+        decodedMembers.clear();
+    decodedMembers.set(key, member);
+    return member;
+}
+function readField(message, field) {
+    const values = [];
+    const reader = new BinaryReader(message);
+    while (reader.pos < reader.len) {
+        const [number, wireType] = reader.tag();
+        if (number === field)
+            values.push(reader.bytes());
+        else
+            reader.skip(wireType);
+    }
+    return values;
+}
+
 ;// CONCATENATED MODULE: ./src/probe/raft.ts
 
 
@@ -1976,91 +2295,69 @@ function assertFloat32(arg) {
 
 
 
-/** The members of a cluster of hundreds fit in. */
-const MAX_MEMBERS_BYTES = 65_536;
-/**
- * Asks a host for the members of its cluster, at the port of each Raft group. Each port has a limit of its own,
- * within that for the node.
- */
-async function queryMembers(host, ports, portLimitMs, nodeLimit) {
-    try {
-        const groups = await Promise.all(ports.map((port) => queryGroup(host, port, portLimitMs, nodeLimit)));
-        return { members: groups.flat() };
-    }
-    catch (error) {
-        return { members: [], failure: (0,errors/* classifyError */.f)(error) };
-    }
-}
-/** Asks a Raft listener for the members of its group, by a gRPC call with an empty message. */
-async function queryGroup(host, port, portLimitMs, nodeLimit) {
-    const portEnd = new AbortController();
-    const signal = AbortSignal.any([nodeLimit.signal, portEnd.signal]);
-    // The signal also has to end a connection that nobody answers: session.destroy() does not. The types
-    // of connect() do not know that it passes these options on to the socket.
-    const options = {
-        signal,
-        lookup: dns/* lookupHost */.$$,
-        // If the host has an IPv4 and an IPv6 address, the second one is tried after this time. Usually, that is
-        // more than a second, so that a packet that was lost on the way to the first one can come again.
-        autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * portLimitMs),
-    };
-    const session = (0,external_node_http2_.connect)(`http://${host}:${port}`, options);
-    session.on('error', () => undefined); // The stream fails with the same error.
-    // The limit begins only here, so that a slow name server takes nothing from it.
-    session.socket.once('connectionAttempt', () => {
-        setTimeout(() => portEnd.abort(), portLimitMs).unref();
+const RPC_HEADERS = {
+    ':method': 'POST',
+    ':path': '/RaftAdmin/Configuration',
+    'content-type': 'application/grpc',
+    te: 'trailers',
+};
+const EMPTY_MESSAGE = Buffer.alloc(5);
+async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
+    const origin = `http://${hostname}:${port}`;
+    const startedAt = (0,deadline/* now */.tB)();
+    const finish = (membership) => ({
+        method: 'POST',
+        url: origin + RPC_HEADERS[':path'],
+        durationMs: Math.round((0,deadline/* now */.tB)() - startedAt),
+        ...membership,
     });
+    const portTimeout = new AbortController();
+    const signal = AbortSignal.any([nodeDeadline.signal, portTimeout.signal]);
+    const socket = (0,external_node_net_.connect)({
+        host: (0,dns/* stripBrackets */.ui)(hostname),
+        port,
+        signal,
+        lookup: dns/* lookupAnyHost */.jr,
+        autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * timeoutMs),
+    });
+    let cancelTimer;
+    socket.once('connectionAttempt', () => {
+        cancelTimer = (0,deadline/* startTimer */.Ip)(timeoutMs, () => portTimeout.abort());
+    });
+    let session;
     try {
-        const headers = {
-            ':method': 'POST',
-            ':path': '/RaftAdmin/Configuration',
-            'content-type': 'application/grpc',
-            te: 'trailers',
-        };
-        const stream = session.request(headers, { signal });
-        // A gRPC message starts with one byte for compression and four bytes for its length.
-        stream.end(Buffer.alloc(5));
-        const answer = await (0,http/* readBody */.x8)(stream, MAX_MEMBERS_BYTES);
-        const message = answer.subarray(5);
-        if (message.length === 0 || message.length !== answer.readUInt32BE(1))
-            throw new Error('no Raft listener answers there');
-        return readFields(message, 1).map((member) => readMember(member, host));
+        await (0,external_node_events_.once)(socket, 'connect');
+        session = (0,deadline/* withClockPaused */.Xg)(() => openSession(socket, origin));
+        const stream = session.request(RPC_HEADERS, { signal }).end(EMPTY_MESSAGE);
+        return finish({ members: await readMemberList(stream, hostname) });
     }
     catch (error) {
-        const cause = signal.aborted ? (0,probe_deadline/* toTimeoutError */.L8)(!session.connecting, portLimitMs) : error;
-        throw new errors/* ProbeError */.B({
-            code: 'raft-unavailable',
-            evidence: `${port}`,
-            cause: (0,errors/* classifyError */.f)(cause),
+        if (error instanceof OversizedListError)
+            return finish({ members: [], isOversized: true });
+        const cause = signal.aborted
+            ? (0,deadline/* toTimeoutFailure */.Pc)(session !== undefined, timeoutMs)
+            : (0,errors/* classifyError */.f)(error);
+        return finish({
+            members: [],
+            failure: { code: 'raft-unavailable', evidence: `${port}`, cause },
         });
     }
     finally {
-        session.destroy();
+        cancelTimer?.();
+        session?.destroy();
+        socket.destroy();
     }
 }
-/**
- * Reads a member that the node at a host has named. In elastickv, it is
- * `message Member { string id = 1; string address = 2; string suffrage = 3; }`.
- */
-function readMember(message, reportingHost) {
-    // A node that listens on all interfaces may name no host that others could use.
-    const address = readText(message, 2).replace(/^(0\.0\.0\.0|\[::\])?:/, `${reportingHost}:`);
-    const host = URL.parse(`http://${address}`)?.hostname ?? address;
-    return { id: readText(message, 1), host };
+function combineGroups(groups) {
+    if (groups.some(({ isOversized }) => isOversized))
+        return { members: [], isOversized: true };
+    const failure = groups.find(({ failure }) => failure)?.failure;
+    return failure ? { members: [], failure } : { members: groups.flatMap(({ members }) => members) };
 }
-const readText = (message, field) => Buffer.concat(readFields(message, field)).toString();
-/** The values that a protobuf message has for a field. */
-function readFields(message, field) {
-    const values = [];
-    const reader = new BinaryReader(message);
-    while (reader.pos < reader.len) {
-        const [number, type] = reader.tag();
-        if (number === field)
-            values.push(reader.bytes());
-        else
-            reader.skip(type);
-    }
-    return values;
+function openSession(socket, origin) {
+    const http2 = process.getBuiltinModule('node:http2');
+    const session = http2.connect(origin, { createConnection: () => socket });
+    return session.on('error', () => undefined);
 }
 
 ;// CONCATENATED MODULE: ./src/probe/node.ts
@@ -2068,63 +2365,101 @@ function readFields(message, field) {
 
 
 
-/**
- * Most firewalls drop packets to the Raft port, and a passing run shouldn't wait out the whole
- * `timeout` for it. A listener answers in milliseconds, and a lost packet is resent after 1 s.
- */
+
 const BEST_EFFORT_RAFT_TIMEOUT_MS = 1_500;
-/** Probes a node's health endpoint and Raft ports concurrently, within `timeout`. */
-async function probeNode(node, inputs, send) {
+function probeNode(node, inputs, network) {
     const { capability, raft, timeoutMs } = inputs;
-    const deadline = (0,probe_deadline/* startDeadline */.db)(timeoutMs);
-    const startedAt = performance.now();
     const { hostname } = node.url;
     const raftTimeoutMs = raft.mode === 'strict' ? timeoutMs : Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS);
-    const membership = queryMembers(hostname, raft.ports, raftTimeoutMs, deadline);
-    const address = (0,dns/* resolveAddress */.tG)(hostname, deadline.signal);
-    const health = await probeHealth(node, capability, send, deadline);
-    const latencyMs = Math.round(performance.now() - startedAt);
-    return {
-        ...node,
-        health,
-        latencyMs,
-        resolvedAddress: await address,
-        membership: await membership,
-    };
+    const connection = network.connect(node);
+    return (0,deadline/* withDeadline */.NE)(timeoutMs, async (deadline) => {
+        const [resolvedAddress, health, groups] = await Promise.all([
+            (0,dns/* resolveAddress */.tG)(hostname, deadline.signal),
+            (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline).finally(connection.close),
+            Promise.all(raft.ports.map((port) => queryMembers(hostname, port, raftTimeoutMs, deadline))),
+        ]);
+        for (const request of [health, ...groups])
+            network.trace?.({ ...request, resolvedAddress });
+        return {
+            ...node,
+            resolvedAddress,
+            proxy: connection.proxy,
+            health: parseHealth(health, capability),
+            membership: combineGroups(groups),
+            latencyMs: health.durationMs,
+        };
+    });
+}
+
+;// CONCATENATED MODULE: ./src/probe/signing.ts
+async function sign(request, inputs) {
+    const { credentials, region } = inputs;
+    if (!credentials)
+        return request;
+    const { default: aws4 } = await __nccwpck_require__.e(/* import() */ 832).then(__nccwpck_require__.t.bind(__nccwpck_require__, 8832, 23));
+    const { method, url, headers, body } = request;
+    const target = { service: 'sqs', region, host: url.host, path: '/' };
+    const signed = aws4.sign({ ...target, method, headers, body: body ?? '' }, credentials);
+    const entries = Object.entries(signed.headers ?? {}).map(([name, value]) => [name, `${value}`]);
+    return { ...request, headers: Object.fromEntries(entries) };
 }
 
 ;// CONCATENATED MODULE: ./src/probe/queues.ts
 
-/** Asks nodes whether their cluster has these partitioned queues. */
-function lookUpQueues(names, nodes, send, timeoutMs) {
-    const deadline = (0,probe_deadline/* startDeadline */.db)(timeoutMs);
-    return Promise.all(names.map((name) => Promise.all(nodes.map((node) => lookUpQueue(name, node, send, deadline)))));
+
+
+const CONNECTIONS_PER_NODE = 4;
+async function lookUpQueues(node, names, inputs, network) {
+    const answers = [];
+    const pending = names.values();
+    let noResponse;
+    async function work() {
+        const connection = network.connect(node);
+        for (const name of pending) {
+            if (noResponse) {
+                answers.push({ ...noResponse, name });
+                continue;
+            }
+            const request = await sign(createLookupRequest(node, name), inputs);
+            const result = await (0,deadline/* withDeadline */.NE)(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, request, deadline));
+            network.trace?.(result);
+            const answer = { name, node, ...parseLookup(result) };
+            answers.push(answer);
+            if (result.failure)
+                noResponse = answer;
+        }
+        connection.close();
+    }
+    await Promise.all(names.slice(0, CONNECTIONS_PER_NODE).map(work));
+    return answers;
 }
-async function lookUpQueue(name, node, send, deadline) {
-    const headers = {
+const createLookupRequest = (node, name) => ({
+    method: 'POST',
+    url: node.url,
+    headers: {
         'content-type': 'application/x-amz-json-1.0',
-        'user-agent': 'htfifo-gate',
         'x-amz-target': 'AmazonSQS.GetQueueAttributes',
-    };
-    const body = JSON.stringify({
-        QueueUrl: new URL(name, node.url),
-        AttributeNames: ['PartitionCount'],
-    });
-    try {
-        return parseQueueState(await send(node, { path: '', headers, body }, deadline));
+    },
+    body: JSON.stringify({ QueueUrl: new URL(name, node.url), AttributeNames: ['PartitionCount'] }),
+});
+const AUTH_ERROR = /MissingAuthenticationToken|InvalidClientTokenId|SignatureDoesNotMatch|IncompleteSignature|RequestTimeTooSkewed/;
+function parseLookup({ response, failure }) {
+    if (!response)
+        return { state: 'no-response', failure };
+    const { statusCode, body } = response;
+    const { Attributes, __type: type, message } = (0,http/* parseJsonFields */.Xy)(body);
+    if (statusCode === 200 && Attributes) {
+        const { PartitionCount: count } = (0,http/* fieldsOf */.Pf)(Attributes);
+        const isNumeric = typeof count === 'string' || typeof count === 'number';
+        return { state: isNumeric && Number(count) >= 2 ? 'partitioned' : 'not-partitioned' };
     }
-    catch {
-        return 'unknown'; // There was no answer, or none in JSON.
-    }
-}
-/** Finds out what a response says of a queue. */
-function parseQueueState({ statusCode, body }) {
-    const { Attributes, message } = JSON.parse(`${body}`);
-    if (statusCode === 200)
-        return Attributes?.PartitionCount > 1 ? 'partitioned' : 'not partitioned';
-    if (statusCode === 403)
-        return 'forbidden';
-    return message === 'queue does not exist' ? 'missing' : 'unknown';
+    if (message === 'queue does not exist')
+        return { state: 'missing' };
+    const text = typeof message === 'string' ? message : `${body}`.trim();
+    const as = (state) => ({ state, evidence: `HTTP ${statusCode} ${text}`.trim() });
+    if (statusCode === 403 && typeof type === 'string' && AUTH_ERROR.test(type))
+        return as('unauthorized');
+    return as(statusCode >= 500 ? 'unavailable' : 'unexpected-response');
 }
 
 ;// CONCATENATED MODULE: ./src/poll.ts
@@ -2138,32 +2473,50 @@ function parseQueueState({ statusCode, body }) {
 
 
 const POLL_INTERVAL_MS = 1_000;
-/** Polls the cluster until the step passes or `wait` runs out. */
-async function pollCluster(inputs, send, onRetry) {
-    const { peers, raft, timeoutMs, waitMs } = inputs;
-    (0,dns/* configureDns */._j)(peers.length, timeoutMs);
-    const endsAt = performance.now() + waitMs;
-    let members = [];
-    let hasSeenNotReady = false;
+const ELECTION_GRACE_MS = 5_000;
+const LOOKUP_INTERVAL_MS = 250;
+async function pollCluster(inputs, network, onPoll) {
+    (0,dns/* configureDns */._j)(inputs.peers.length, inputs.timeoutMs);
+    const endsAt = performance.now() + inputs.waitMs;
+    let history = NO_HISTORY;
     for (;;) {
-        const probed = [];
-        for (let wave = peers; wave.length > 0; wave = findUnprobedNodes(probed, members, inputs)) {
-            probed.push(...(await Promise.all(wave.map((node) => probeNode(node, inputs, send)))));
-            const reported = probed.flatMap(({ membership }) => membership.members);
-            if (reported.length > 0)
-                members = reported;
-        }
-        const evaluation = evaluate(probed, members, raft.mode);
-        hasSeenNotReady ||= evaluation.nodes.some(reportsNotReady);
-        const names = !hasSeenNotReady && hasOnlyOutages(evaluation) ? inputs.queues : [];
-        const answers = await lookUpQueues(names, evaluation.nodes.filter(model/* isReady */.i), send, timeoutMs);
-        const queues = names.map((name, index) => mergeAnswers(name, answers[index] ?? []));
+        const probed = await probeCluster(inputs, network, history);
+        const evaluation = evaluate(probed, inputs.raft.mode);
+        history = remember(history, probed, evaluation.nodes);
+        const queues = hasOnlyOutages(evaluation)
+            ? await confirmQueues(evaluation, inputs, network)
+            : [];
         const verdict = decide(evaluation, queues);
-        const remainingMs = endsAt - performance.now();
-        if (verdict.outcome !== 'failed' || remainingMs <= 0)
+        const willRetry = isWorthRetrying(verdict) && performance.now() < endsAt;
+        onPoll?.(verdict, willRetry);
+        if (!willRetry)
             return verdict;
-        onRetry?.(verdict, remainingMs);
         await (0,promises_namespaceObject.setTimeout)(POLL_INTERVAL_MS);
+    }
+}
+async function probeCluster(inputs, network, history) {
+    const probed = [];
+    let wave = inputs.peers;
+    for (let count = 0; count < model/* MAX_WAVES */.Wq && wave.length > 0; count++) {
+        const results = await Promise.all(wave.map((node) => probeNode(node, inputs, network)));
+        probed.push(...results.map((result) => recall(history, result)));
+        wave = planNextWave(probed, inputs);
+    }
+    return probed;
+}
+async function confirmQueues(evaluation, inputs, network) {
+    const endsAt = performance.now() + ELECTION_GRACE_MS;
+    let queues = inputs.queues.map((name) => ({ name, state: 'not-queried' }));
+    let names = inputs.queues;
+    let nodes = evaluation.nodes.filter(model/* isReady */.i_);
+    for (;;) {
+        const answers = await Promise.all(nodes.map((node) => lookUpQueues(node, names, inputs, network)));
+        queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers.flat()]);
+        names = (0,policy_queues/* findRetryable */.S2)(queues, evaluation);
+        nodes = nodes.filter((_, index) => answers[index]?.every(({ state }) => state !== 'no-response'));
+        if (names.length === 0 || nodes.length === 0 || performance.now() >= endsAt)
+            return queues;
+        await (0,promises_namespaceObject.setTimeout)(LOOKUP_INTERVAL_MS);
     }
 }
 
@@ -2174,27 +2527,45 @@ async function pollCluster(inputs, send, onRetry) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   L8: () => (/* binding */ toTimeoutError),
-/* harmony export */   a3: () => (/* binding */ formatDuration),
-/* harmony export */   db: () => (/* binding */ startDeadline)
+/* harmony export */   Ip: () => (/* binding */ startTimer),
+/* harmony export */   NE: () => (/* binding */ withDeadline),
+/* harmony export */   Pc: () => (/* binding */ toTimeoutFailure),
+/* harmony export */   Xg: () => (/* binding */ withClockPaused),
+/* harmony export */   tB: () => (/* binding */ now)
 /* harmony export */ });
-/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(835);
-
-/** Begins a time limit now. */
-function startDeadline(timeoutMs) {
-    const end = new AbortController();
-    setTimeout(() => end.abort(), timeoutMs).unref();
-    return { timeoutMs, signal: end.signal };
+let pausedMs = 0;
+const now = () => performance.now() - pausedMs;
+function withClockPaused(load) {
+    const startedAt = performance.now();
+    const result = load();
+    pausedMs += performance.now() - startedAt;
+    return result;
 }
-/** Says what did not happen before the time was over. */
-const toTimeoutError = (isConnected, timeoutMs) => isConnected
-    ? new _errors_js__WEBPACK_IMPORTED_MODULE_0__/* .ProbeError */ .B({ code: 'response-timeout', evidence: formatDuration(timeoutMs) })
-    : new _errors_js__WEBPACK_IMPORTED_MODULE_0__/* .ProbeError */ .B({
-        code: 'connect-failed',
-        evidence: `no connection within ${formatDuration(timeoutMs)}`,
-    });
-/** Writes a time as people do: `3s` or `500ms`. */
-const formatDuration = (ms) => ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`;
+function startTimer(delayMs, callback) {
+    const endsAt = now() + delayMs;
+    const check = () => {
+        if (now() >= endsAt)
+            callback();
+        else
+            timer = setTimeout(check, endsAt - now());
+    };
+    let timer = setTimeout(check, delayMs);
+    return () => clearTimeout(timer);
+}
+async function withDeadline(timeoutMs, work) {
+    const controller = new AbortController();
+    const cancel = startTimer(timeoutMs, () => controller.abort());
+    try {
+        return await work({ timeoutMs, signal: controller.signal });
+    }
+    finally {
+        cancel();
+    }
+}
+const toTimeoutFailure = (hasConnected, timeoutMs) => ({
+    code: hasConnected ? 'response-timeout' : 'connect-failed',
+    timeoutMs,
+});
 
 
 /***/ }),
@@ -2203,10 +2574,11 @@ const formatDuration = (ms) => ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`;
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   $$: () => (/* binding */ lookupHost),
-/* harmony export */   Bb: () => (/* binding */ lookupNode),
+/* harmony export */   Dh: () => (/* binding */ lookupSingleHost),
 /* harmony export */   _j: () => (/* binding */ configureDns),
-/* harmony export */   tG: () => (/* binding */ resolveAddress)
+/* harmony export */   jr: () => (/* binding */ lookupAnyHost),
+/* harmony export */   tG: () => (/* binding */ resolveAddress),
+/* harmony export */   ui: () => (/* binding */ stripBrackets)
 /* harmony export */ });
 /* harmony import */ var node_dns__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(610);
 /* harmony import */ var node_dns__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_dns__WEBPACK_IMPORTED_MODULE_0__);
@@ -2216,49 +2588,31 @@ const formatDuration = (ms) => ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`;
 
 
 
-/** Prepares this process for asking many nodes, so that a slow lookup or a dead address does not delay the others. */
 function configureDns(nodeCount, timeoutMs) {
-    // A lookup that hangs holds a thread, and Node.js uses only half of its threads for lookups. Each node
-    // is looked up three times at once: for its health, for its members, and to recognize its machine. On a
-    // Node.js from before 22.18, this comes too late. Only the command may run on one.
     process.env.UV_THREADPOOL_SIZE ??= `${Math.max(32, 6 * nodeCount)}`;
-    // A silent name server is asked each second, until the time of the nodes is over. (Linux asks at most five
-    // times.) By default, it would hold this process for 10 s.
     process.env.RES_OPTIONS ??= `timeout:1 attempts:${Math.ceil(timeoutMs / 1_000)}`;
-    node_net__WEBPACK_IMPORTED_MODULE_1___default().setDefaultAutoSelectFamily(true); // Some switch it off in NODE_OPTIONS.
-    // If a name has an IPv4 and an IPv6 address, each gets half of the time, and by default only 250 ms. With
-    // the extra millisecond, the limit of the node is over first, which is reported as a timeout.
+    node_net__WEBPACK_IMPORTED_MODULE_1___default().setDefaultAutoSelectFamily(true);
     node_net__WEBPACK_IMPORTED_MODULE_1___default().setDefaultAutoSelectFamilyAttemptTimeout(Math.ceil(timeoutMs / 2) + 1);
 }
-/** Looks up the host of a connection. */
-const lookupHost = (name, options, callback) => (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { ...options, all: true, order: 'ipv4first' }, callback);
-/** The same for a node without a front. Fails if its name stands for several machines: each could be another node. */
-const lookupNode = (name, options, callback) => (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
-    if (!error && !isOneHost(addresses)) {
-        const list = new Set(addresses.map(({ address }) => address));
-        error = new _errors_js__WEBPACK_IMPORTED_MODULE_2__/* .ProbeError */ .B({ code: 'multiple-addresses', evidence: [...list].join(', ') });
+const lookupAnyHost = (name, options, callback) => (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { ...options, all: true, order: 'ipv4first' }, callback);
+const lookupSingleHost = (name, options, callback) => (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
+    if (!error && !isSingleHost(addresses)) {
+        const evidence = [...new Set(addresses.map(({ address }) => address))].join(', ');
+        error = new _errors_js__WEBPACK_IMPORTED_MODULE_2__/* .ProbeError */ .B({ code: 'multiple-addresses', evidence });
     }
     callback(error, addresses);
 });
-/**
- * Finds out which machine a host name stands for, so that two names of one machine are recognized. It is
- * its IP address; or the name itself, if that is unknown here or stands for several machines.
- */
-function resolveAddress(host, signal) {
-    const name = host.replace(/[[\]]/g, ''); // A URL has brackets around an IPv6 address.
+function resolveAddress(hostname, signal) {
     return new Promise((resolve) => {
         signal.addEventListener('abort', () => resolve(undefined));
-        (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { all: true, order: 'ipv4first' }, (_error, addresses = []) => {
-            const [first] = addresses;
-            resolve(first && isOneHost(addresses) ? first.address : undefined);
-        });
+        (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(stripBrackets(hostname), { all: true, order: 'ipv4first' }, (_error, addresses = []) => resolve(isSingleHost(addresses) ? addresses[0]?.address : undefined));
     });
 }
-/** A machine may have an IPv4 and an IPv6 address, and an address may be listed twice. */
-function isOneHost(addresses) {
-    const hosts = new Set(addresses.map(({ address }) => address));
+const stripBrackets = (hostname) => hostname.replace(/[[\]]/g, '');
+function isSingleHost(addresses) {
+    const distinct = new Set(addresses.map(({ address }) => address));
     const families = new Set(addresses.map(({ family }) => family));
-    return hosts.size === families.size;
+    return distinct.size === families.size;
 }
 
 
@@ -2271,7 +2625,6 @@ function isOneHost(addresses) {
 /* harmony export */   B: () => (/* binding */ ProbeError),
 /* harmony export */   f: () => (/* binding */ classifyError)
 /* harmony export */ });
-/** Carries an already classified failure through an API that only passes errors. */
 class ProbeError extends Error {
     failure;
     constructor(failure) {
@@ -2279,22 +2632,19 @@ class ProbeError extends Error {
         this.failure = failure;
     }
 }
-/** Matched against an error's code and message. The first match wins. */
 const PATTERNS = [
     [/ECONNREFUSED/, 'refused'],
-    [/ECONNRESET|EPIPE/, 'reset'],
+    [/ECONNRESET|EPIPE|UND_ERR_SOCKET/, 'reset'],
     [/EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'connect-failed'],
     [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
     [/wrong.version/i, 'expects-http'],
     [/HPE_/, 'not-http'],
     [/CERT|UNABLE_TO/, 'bad-certificate'],
 ];
-/** Maps any network error to a failure. */
 function classifyError(error) {
     if (error instanceof ProbeError)
         return error.failure;
     const { errors, cause, code, message } = error;
-    // Node.js aggregates the errors of a host's addresses, and undici wraps errors in vaguer ones.
     const inner = errors?.[0] ?? cause;
     if (inner)
         return classifyError(inner);
@@ -2305,80 +2655,90 @@ function classifyError(error) {
 
 /***/ }),
 
-/***/ 3647:
+/***/ 7440:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  YK: () => (/* binding */ MAX_BODY_BYTES),
-  x8: () => (/* binding */ readBody),
-  vh: () => (/* binding */ sendDirectly)
-});
-
-// EXTERNAL MODULE: external "node:events"
-var external_node_events_ = __nccwpck_require__(8474);
-// EXTERNAL MODULE: external "node:http"
-var external_node_http_ = __nccwpck_require__(7067);
-var external_node_http_default = /*#__PURE__*/__nccwpck_require__.n(external_node_http_);
-;// CONCATENATED MODULE: external "node:https"
-const external_node_https_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:https");
-var external_node_https_default = /*#__PURE__*/__nccwpck_require__.n(external_node_https_namespaceObject);
-// EXTERNAL MODULE: ./src/model.ts
-var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/probe/deadline.ts
-var probe_deadline = __nccwpck_require__(4304);
-// EXTERNAL MODULE: ./src/probe/dns.ts
-var dns = __nccwpck_require__(7817);
-;// CONCATENATED MODULE: ./src/probe/http.ts
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   F9: () => (/* binding */ connectDirectly),
+/* harmony export */   Pf: () => (/* binding */ fieldsOf),
+/* harmony export */   Xy: () => (/* binding */ parseJsonFields),
+/* harmony export */   YK: () => (/* binding */ MAX_BODY_BYTES),
+/* harmony export */   cv: () => (/* binding */ exchange),
+/* harmony export */   x8: () => (/* binding */ readBody),
+/* harmony export */   xO: () => (/* binding */ isGatewayError)
+/* harmony export */ });
+/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8474);
+/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_events__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7067);
+/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__nccwpck_require__.n(node_http__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(182);
+/* harmony import */ var _deadline_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4304);
+/* harmony import */ var _dns_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7817);
+/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(835);
 
 
 
 
 
 
-/** What elastickv answers to the gate is far shorter. */
 const MAX_BODY_BYTES = 1_024;
-/** Sends it to the node itself, over a connection of its own. Follows no redirect. */
-const sendDirectly = async (node, { path, headers, body }, deadline) => {
-    const url = new URL(path, node.url);
-    const client = url.protocol === 'https:' ? (external_node_https_default()) : (external_node_http_default());
-    const request = client.request(url, {
-        method: body ? 'POST' : 'GET',
-        headers,
-        agent: false,
-        lookup: (0,model/* isBehindReverseProxy */.j)(node) ? dns/* lookupHost */.$$ : dns/* lookupNode */.Bb,
-        signal: deadline.signal,
-    });
-    let isConnected = false;
-    request.once('socket', (socket) => {
-        socket.once('connect', () => {
-            isConnected = true;
+const isGatewayError = (statusCode) => [502, 503, 504].includes(statusCode);
+async function exchange(connection, request, deadline) {
+    const headers = { ...request.headers, 'user-agent': 'htfifo-gate' };
+    const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .classifyError */ .f)(error) }));
+    await new Promise((resolve) => process.nextTick(resolve));
+    const startedAt = (0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .now */ .tB)();
+    const result = await pending;
+    const { method, url } = request;
+    const durationMs = Math.round((0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .now */ .tB)() - startedAt);
+    return { method, url: url.href, proxy: connection.proxy, durationMs, ...result };
+}
+const loadHttps = () => (0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .withClockPaused */ .Xg)(() => process.getBuiltinModule('node:https'));
+const connectDirectly = (node) => {
+    const client = node.url.protocol === 'https:' ? loadHttps() : (node_http__WEBPACK_IMPORTED_MODULE_1___default());
+    const lookup = (0,_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isBehindReverseProxy */ .jI)(node) ? _dns_js__WEBPACK_IMPORTED_MODULE_3__/* .lookupAnyHost */ .jr : _dns_js__WEBPACK_IMPORTED_MODULE_3__/* .lookupSingleHost */ .Dh;
+    const agent = new client.Agent({ keepAlive: true });
+    let hasConnected = false;
+    async function send({ method, url, headers, body }, { signal, timeoutMs }) {
+        const request = client.request(url, { method, headers, agent, lookup, signal });
+        request.once('socket', (socket) => {
+            hasConnected = !socket.connecting;
+            if (!hasConnected)
+                socket.once('connect', () => {
+                    hasConnected = true;
+                });
         });
-    });
-    request.end(body);
-    try {
-        const [response] = await (0,external_node_events_.once)(request, 'response');
-        const { statusCode, headers } = response;
-        const body = await readBody(response, MAX_BODY_BYTES);
-        return { statusCode, location: headers.location, body, isProxied: false };
+        request.end(body);
+        try {
+            const [response] = (await (0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'response'));
+            const { statusCode = 0, headers } = response;
+            const body = await readBody(response);
+            return { statusCode, location: headers.location, body, mayBeFromProxy: false };
+        }
+        catch (error) {
+            throw signal.aborted ? new _errors_js__WEBPACK_IMPORTED_MODULE_4__/* .ProbeError */ .B((0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .toTimeoutFailure */ .Pc)(hasConnected, timeoutMs)) : error;
+        }
     }
-    catch (error) {
-        if (deadline.signal.aborted)
-            throw (0,probe_deadline/* toTimeoutError */.L8)(isConnected, deadline.timeoutMs);
-        throw error;
-    }
+    return { send, close: () => agent.destroy() };
 };
-/** Reads a body, and stops once it is longer than it may be. So what comes back may be too long, and cut off. */
-async function readBody(body, maxBytes) {
-    let bytes = Buffer.alloc(0);
-    for await (const chunk of body) {
-        bytes = Buffer.concat([bytes, chunk]);
-        if (bytes.length > maxBytes)
+async function readBody(stream) {
+    let body = Buffer.alloc(0);
+    for await (const chunk of stream) {
+        body = Buffer.concat([body, chunk], Math.min(body.length + chunk.length, MAX_BODY_BYTES + 1));
+        if (body.length > MAX_BODY_BYTES)
             break;
     }
-    return bytes;
+    return body;
 }
+function parseJsonFields(body) {
+    try {
+        return fieldsOf(JSON.parse(`${body}`.trim()));
+    }
+    catch {
+        return {};
+    }
+}
+const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 
 
 /***/ }),
@@ -2389,8 +2749,7 @@ async function readBody(body, maxBytes) {
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
-  j: () => (/* binding */ hasProxy),
-  I: () => (/* binding */ loadProxySender)
+  s: () => (/* binding */ loadTransport)
 });
 
 ;// CONCATENATED MODULE: ./node_modules/@actions/http-client/lib/proxy.js
@@ -2486,61 +2845,82 @@ class DecodedURL extends URL {
 //# sourceMappingURL=proxy.js.map
 // EXTERNAL MODULE: ./src/probe/errors.ts
 var errors = __nccwpck_require__(835);
-// EXTERNAL MODULE: ./src/probe/http.ts + 1 modules
-var http = __nccwpck_require__(3647);
+// EXTERNAL MODULE: ./src/probe/http.ts
+var http = __nccwpck_require__(7440);
 ;// CONCATENATED MODULE: ./src/probe/proxy.ts
 
 
 
-/** Whether this runner has a proxy for some of its requests. */
-const hasProxy = () => Object.keys(process.env).some((name) => /^https?_proxy$/i.test(name));
-/** Loads what it takes to speak through a proxy. The runner's rules say which nodes are asked in that way. */
-async function loadProxySender() {
-    const { ProxyAgent, request } = await __nccwpck_require__.e(/* import() */ 752).then(__nccwpck_require__.t.bind(__nccwpck_require__, 4371, 19));
-    return async (node, message, deadline) => {
-        const { path, headers, body } = message;
-        const url = new URL(path, node.url);
-        const proxy = getProxyUrl(url)?.href;
-        if (!proxy)
-            return (0,http/* sendDirectly */.vh)(node, message, deadline);
-        const uri = proxy.includes('://') ? proxy : `http://${proxy}`; // It may be proxy.example:3128.
-        const { protocol } = new URL(uri);
-        if (!/^https?:$/.test(protocol))
-            throw new errors/* ProbeError */.B({
-                code: 'proxy-error',
-                evidence: `${protocol}// is not supported, only http:// and https://`,
-            });
-        const { signal } = deadline;
+async function loadTransport() {
+    const hasProxy = Object.keys(process.env).some((name) => /^https?_proxy$/i.test(name));
+    if (!hasProxy)
+        return http/* connectDirectly */.F9;
+    const undici = await __nccwpck_require__.e(/* import() */ 752).then(__nccwpck_require__.t.bind(__nccwpck_require__, 6752, 19));
+    return (node) => {
         try {
-            const dispatcher = new ProxyAgent({
-                uri,
-                proxyTunnel: false, // Many proxies allow a tunnel for https only.
-                // The signal also has to end the connection to the proxy. Its type asks for a port, which is not used.
-                proxyTls: { signal, port: 0 },
-            });
+            const proxy = findProxy(node.url);
+            return proxy ? connectThroughProxy(undici, proxy) : (0,http/* connectDirectly */.F9)(node);
+        }
+        catch (error) {
+            const failure = new errors/* ProbeError */.B({ ...(0,errors/* classifyError */.f)(error), code: 'proxy-error' });
+            return { send: () => Promise.reject(failure), close: () => undefined };
+        }
+    };
+}
+function findProxy(url) {
+    const setting = getProxyUrl(url)?.href;
+    if (!setting)
+        return undefined;
+    const proxy = new URL(setting.includes('://') ? setting : `http://${setting}`);
+    if (/^https?:$/.test(proxy.protocol))
+        return proxy;
+    throw new Error(`${proxy.protocol}// is not supported, only http:// and https://`);
+}
+function connectThroughProxy({ ProxyAgent, request }, proxy) {
+    const controller = new AbortController();
+    const dispatcher = new ProxyAgent({
+        uri: proxy.href,
+        proxyTunnel: false,
+        connections: 1,
+        proxyTls: { signal: controller.signal, port: 0 },
+    });
+    const close = () => controller.abort();
+    async function send({ method, url, headers, body }, deadline) {
+        const { signal } = deadline;
+        signal.addEventListener('abort', close);
+        try {
             const response = await request(url, {
                 dispatcher,
-                method: body ? 'POST' : 'GET',
-                headers: { ...headers }, // A copy, because undici adds the host to them.
+                method,
+                headers,
                 body: body ?? null,
                 signal,
             });
             return {
                 statusCode: response.statusCode,
-                location: `${response.headers.location ?? ''}`,
-                body: await (0,http/* readBody */.x8)(response.body, http/* MAX_BODY_BYTES */.YK),
-                isProxied: url.protocol === 'http:', // With https, the proxy only passes on what the node says.
+                location: response.headers.location?.toString(),
+                body: await (0,http/* readBody */.x8)(response.body),
+                mayBeFromProxy: url.protocol === 'http:',
             };
         }
         catch (error) {
-            const { code, evidence = '' } = (0,errors/* classifyError */.f)(error);
-            if (code === 'bad-certificate')
-                throw error; // It is that of the node, which the proxy only passes on.
-            throw new errors/* ProbeError */.B({
-                code: 'proxy-error',
-                evidence: signal.aborted ? 'no answer in time' : evidence,
-            });
+            throw new errors/* ProbeError */.B(classifyProxyError(error, deadline));
         }
+    }
+    return { proxy: proxy.origin, send, close };
+}
+function classifyProxyError(error, { signal, timeoutMs }) {
+    if (signal.aborted)
+        return { code: 'proxy-upstream-error', timeoutMs };
+    const failure = (0,errors/* classifyError */.f)(error);
+    if (failure.code === 'bad-certificate')
+        return failure;
+    const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.evidence ?? '')?.[1]);
+    const isUpstream = failure.code === 'reset' || (0,http/* isGatewayError */.xO)(statusCode);
+    return {
+        ...failure,
+        code: isUpstream ? 'proxy-upstream-error' : 'proxy-error',
+        ...(statusCode > 0 && { evidence: `HTTP ${statusCode}` }),
     };
 }
 
@@ -2551,21 +2931,17 @@ async function loadProxySender() {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Ic: () => (/* binding */ describeFailure),
-/* harmony export */   K9: () => (/* binding */ findWarning),
-/* harmony export */   Qb: () => (/* binding */ explainWarning),
-/* harmony export */   U9: () => (/* binding */ describeWarning),
-/* harmony export */   vS: () => (/* binding */ explainFailures),
-/* harmony export */   wn: () => (/* binding */ groupByCause)
+/* harmony export */   T: () => (/* binding */ advise),
+/* harmony export */   j: () => (/* binding */ sortFailing)
 /* harmony export */ });
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(182);
 /* harmony import */ var _policy_failures_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1723);
-/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5446);
-/* harmony import */ var _probe_deadline_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4304);
-/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2011);
-/* harmony import */ var _messages_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3020);
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(2822);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(5655);
+/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3501);
+/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(301);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7999);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2822);
+/* harmony import */ var _queue_messages_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9854);
+/* harmony import */ var _remediations_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(6470);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(5655);
 
 
 
@@ -2574,326 +2950,303 @@ async function loadProxySender() {
 
 
 
-/** Picks the message about unverified membership, if one applies. */
-function findWarning({ nodes, discovery, clusterFailure, }) {
-    const raftFailure = nodes[0]?.membership.failure;
-    if (clusterFailure)
-        return { ...raftFailure, ...clusterFailure };
-    const isUp = nodes.some(_model_js__WEBPACK_IMPORTED_MODULE_3__/* .isReady */ .i) && nodes.every(({ failure }) => !failure || (0,_policy_failures_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'outage');
-    if (discovery !== 'unavailable' || !isUp)
-        return undefined;
-    return {
-        ...raftFailure,
-        code: new Set(nodes.map(_policy_identity_js__WEBPACK_IMPORTED_MODULE_4__/* .endpointOf */ .X5)).size > 1 ? 'only-list' : 'only-runner',
-    };
+const ORDER = Object.keys(_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .REMEDIATIONS */ .bs);
+function sortFailing(nodes) {
+    const rankOf = ({ failure }) => ORDER.indexOf(failure?.code ?? '');
+    return nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b));
 }
-/** Says what was seen of a failure. Goes on after the address of a node, as in "refused the connection". */
-const describeFailure = (failure) => (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MESSAGES */ .n[failure.code].seen, collectEvidence(failure));
-/** Says in a sentence what is not certain about the cluster. */
-const describeWarning = (warning) => (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBERSHIP_MESSAGES */ .u[warning.code].seen, collectEvidence(warning));
-const collectEvidence = ({ evidence = '', members, cause }) => ({
-    evidence: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(shorten(members?.map(({ id, host }) => `${id} at ${host}`).join(', ') ?? evidence)),
-    cause: cause ? describeFailure(cause) : '',
-});
-/** Says what is not certain about the cluster, and what to do first. */
-const explainWarning = (warning) => `${describeWarning(warning)} ${(0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBERSHIP_MESSAGES */ .u[warning.code].first, {})}`;
-/** Groups the nodes by the code of their failure, in the order in which people should act. */
-function groupByCause(nodes) {
-    const groups = Object.keys(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MESSAGES */ .n).map((code) => [
-        code,
-        nodes.filter(({ failure }) => failure?.code === code),
-    ]);
-    return groups.filter(([, group]) => group.length > 0);
+function advise(verdict, context) {
+    const byCode = (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$z)(sortFailing(verdict.nodes), ({ failure }) => failure?.code);
+    return [
+        ...[...byCode].flatMap(([code, nodes]) => code ? `${describeGroup(nodes)} ${_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .REMEDIATIONS */ .bs[code](context, nodes)}` : []),
+        ...adviseOnCluster(verdict, context),
+        ...(0,_queue_messages_js__WEBPACK_IMPORTED_MODULE_3__/* .explainQueues */ .a)(verdict, context),
+        ...suggestWait(verdict, context),
+    ];
 }
-/** Explains each failure: which nodes have it, what was seen, and the first step. */
-function explainFailures(nodes, inputs) {
-    return groupByCause(nodes).map(([cause, group]) => {
-        // What was seen may differ from node to node, for example by an HTTP status.
-        const nodesBySeen = new Map();
-        for (const node of group) {
-            const seen = node.failure ? describeFailure(node.failure) : '';
-            nodesBySeen.set(seen, [...(nodesBySeen.get(seen) ?? []), node]);
-        }
-        const sentences = [...nodesBySeen].map(([seen, nodes]) => `${(0,_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameEach */ .zu)(nodes)} ${seen}.`);
-        return [...sentences, (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .fill */ .G)(_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .MESSAGES */ .n[cause].first, collectFacts(group, inputs))].join(' ');
+function describeGroup(nodes) {
+    const groups = [...(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$z)(nodes, (node) => (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(node).label + (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .detailOf */ .Rw)(node)).values()];
+    const sentences = groups.slice(0, 3).map((group) => {
+        const [first] = group;
+        return `**${(0,_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNodes */ .db)(group)} ${(0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(first).predicate(group.length)}.** ${(0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .detailOf */ .Rw)(first)}.`;
     });
+    if (groups.length > 3)
+        sentences.push('The table shows more nodes with this failure.');
+    return sentences.join(' ');
 }
-/** What the first step for a group of nodes may mention: names, and lines to paste. */
-function collectFacts(nodes, { timeoutMs }) {
-    const hosts = nodes.map(({ url }) => url.hostname);
-    const addresses = nodes.map(({ url }) => (0,_names_js__WEBPACK_IMPORTED_MODULE_7__/* .addressWithPort */ .s$)(url));
-    // The line replaces the setting of the runner, so it has to contain that.
-    const known = (process.env.no_proxy || process.env.NO_PROXY || '').split(',').filter(Boolean);
-    return {
-        hosts: [...new Set(hosts)].map(_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD).join(', '),
-        httpAddresses: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(addresses.map((address) => `http://${address}`).join(', ')),
-        httpsAddresses: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(addresses.map((address) => `https://${address}`).join(', ')),
-        noProxy: (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .quote */ .hD)(`no_proxy: ${[...known, ...hosts].join()}`),
-        // If port 9324 was asked, and failed, nobody is told to try it.
-        usualSqsPort: nodes.some(({ url }) => url.port === '9324') ? '' : ', which is usually 9324',
-        longerTimeout: (0,_format_js__WEBPACK_IMPORTED_MODULE_5__/* .describeSetting */ .w)('timeout', (0,_probe_deadline_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(3 * timeoutMs)),
-    };
+function adviseOnCluster({ clusterFailure }, context) {
+    if (!clusterFailure)
+        return [];
+    const { problem, remediation } = _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code];
+    return [
+        `**${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .upperFirst */ .Zb)(problem)}.** ${(0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .describeClusterFailure */ .mY)(clusterFailure)}. ${remediation(context)}`,
+    ];
 }
-/** Cuts what is longer than a line or two, such as the members of a large cluster. */
-const shorten = (text) => (text.length > 200 ? `${text.slice(0, 199)}…` : text);
+function suggestWait({ outcome, nodes }, context) {
+    const { timeoutMs, waitMs } = context.inputs;
+    const hasOutage = nodes.some(({ failure }) => (0,_policy_failures_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'outage');
+    if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
+        return [];
+    return [
+        `**The gate polled only once.** ${(0,_context_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'wait', (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(timeoutMs))}.`,
+    ];
+}
 
 
 /***/ }),
 
-/***/ 2011:
+/***/ 3501:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   G: () => (/* binding */ fill),
-/* harmony export */   w: () => (/* binding */ describeSetting)
+/* harmony export */   OI: () => (/* binding */ describeScope),
+/* harmony export */   On: () => (/* binding */ CLUSTER_MESSAGES),
+/* harmony export */   mY: () => (/* binding */ describeClusterFailure),
+/* harmony export */   wh: () => (/* binding */ describeMembership)
 /* harmony export */ });
-/* harmony import */ var _log_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6472);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _policy_failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1723);
+/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5446);
+/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(301);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2822);
+
+
+
+
+
+const CLUSTER_MESSAGES = {
+    'unprobed-members': {
+        problem: 'the cluster has more members than were probed',
+        detail: (members) => `Could not match every member to a probed node: ${members}`,
+        remediation: (context) => `List every member in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
+    },
+    'single-node': {
+        problem: 'the cluster may have more nodes',
+        detail: () => 'Only one node is listed, and it could be a load balancer in front of others',
+        remediation: (context) => `List every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+    },
+    'discovery-incomplete': {
+        problem: 'discovery kept finding new members',
+        detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
+        remediation: (context) => `List every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}, so that all are probed in the first wave.`,
+    },
+    'too-many-nodes': {
+        problem: 'the cluster exceeds the limit of 1,000 nodes',
+        detail: () => 'The Raft ports reported over 1,000 nodes, or a member list over 1 MiB',
+        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} and set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+    },
+};
+const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameMembers */ .PZ)(members, limit));
+function describeScope({ nodes, discovery }, context) {
+    const peers = (0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers');
+    if (discovery === 'members') {
+        const discovered = nodes.filter(({ isListed }) => !isListed);
+        const pronoun = discovered.length === 1 ? 'it' : 'them';
+        return discovered.length > 0
+            ? `The cluster also reported ${(0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers}, so that the gate doesn't depend on discovery.`
+            : '';
+    }
+    const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(_policy_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .isLoopback */ .U9);
+    return mayBeTunnel
+        ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
+        : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`;
+}
+function describeMembership({ nodes, discovery, clusterFailure }) {
+    const hasMismatch = nodes.some(({ failure }) => (0,_policy_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .kindOf */ .I)(failure) === 'membership');
+    if (clusterFailure || hasMismatch)
+        return 'membership check failed';
+    return {
+        members: 'membership verified',
+        'count-only': 'membership verified by count only',
+        unavailable: 'membership not verified',
+        off: 'membership check off',
+    }[discovery];
+}
+
+
+/***/ }),
+
+/***/ 301:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   hF: () => (/* binding */ input),
+/* harmony export */   l7: () => (/* binding */ runbook),
+/* harmony export */   yI: () => (/* binding */ readContext)
+/* harmony export */ });
+/* unused harmony export RUNBOOK_SECTIONS */
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
 
-
-/** Replaces each word in braces by the fact of that name, and {raft-port: none} by how people write that setting here. */
-function fill(text, facts) {
-    return text.replace(/\{([\w-]+)(?:: (.+?))?\}/g, (_, name, value) => {
-        if (value)
-            return describeSetting(name, value);
-        const fact = name === 'runbook' ? findRunbook() : facts[name];
-        if (fact === undefined)
-            throw new Error(`There is no fact called ${name}.`);
-        return fact;
-    });
-}
-/** Writes an input as in a workflow, or as an option of the command. */
-const describeSetting = (name, value) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .quote */ .hD)((0,_log_js__WEBPACK_IMPORTED_MODULE_1__/* .isOnGitHub */ .ll)() ? `${name}: ${value}` : `--${name} ${value}`);
-/** Finds the newest runbook: on the server and in the repository that this action comes from, if the runner names them. */
-function findRunbook() {
-    const { GITHUB_SERVER_URL, GITHUB_ACTION_REPOSITORY } = process.env;
+function readContext(inputs, { isCli }) {
+    const { GITHUB_SERVER_URL, GITHUB_ACTION_REPOSITORY, no_proxy, NO_PROXY } = process.env;
     const repository = GITHUB_ACTION_REPOSITORY
         ? `${GITHUB_SERVER_URL}/${GITHUB_ACTION_REPOSITORY}`
         : 'https://github.com/your-org/htfifo-gate';
-    return `${repository}/blob/v1/RUNBOOK.md`;
+    const noProxy = (no_proxy || NO_PROXY || '').split(',').filter(Boolean);
+    return { inputs, isCli, runbookUrl: `${repository}/blob/v1/RUNBOOK.md`, noProxy };
 }
+function input({ isCli }, name, value) {
+    if (name === 'peers' && isCli)
+        return 'the node list';
+    const label = isCli ? `--${name}` : name;
+    return (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(value ? `${label}${isCli ? '' : ':'} ${value}` : label);
+}
+const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
+    'a-node-is-too-old',
+    'a-node-is-down',
+    'restart-or-upgrade-nodes',
+    'a-node-is-not-in-the-cluster',
+    'elastickv-refuses-to-create-the-queue',
+    'a-queue-loses-or-repeats-messages',
+]));
+const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section})`;
 
 
 /***/ }),
 
-/***/ 6472:
+/***/ 7999:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Rm: () => (/* binding */ log),
-/* harmony export */   ll: () => (/* binding */ isOnGitHub),
-/* harmony export */   uH: () => (/* binding */ setOutput)
+/* harmony export */   Ic: () => (/* binding */ describeFailure),
+/* harmony export */   Rw: () => (/* binding */ detailOf),
+/* harmony export */   c2: () => (/* binding */ statusOf)
 /* harmony export */ });
-/* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1210);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2822);
+/* harmony import */ var _statuses_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9534);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5655);
 
 
-/** Only GitHub's runner reads outputs and annotations. Anywhere else, the log is plain text. */
-const isOnGitHub = () => Boolean(process.env.GITHUB_OUTPUT);
-/** Writes text to the log, and keeps each of its lines from being a command of a CI system. */
-function log(text) {
-    for (const line of text.split('\n'))
-        _actions_core__WEBPACK_IMPORTED_MODULE_0__/* .info */ .pq((0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .toLine */ .S5)(line));
+
+const lacksCapability = ({ evidence, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Does not advertise ${evidence}`;
+const refused = () => 'Connection refused';
+const reset = () => 'Connection closed before a complete response';
+const unresolved = () => 'Host name does not resolve';
+const httpStatus = ({ evidence }) => evidence;
+const viaProxy = ({ evidence, timeout }) => timeout ? `No response through the proxy within ${timeout}` : `Through the proxy, got ${evidence}`;
+const DESCRIPTIONS = {
+    'too-old': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
+    'too-old-image': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
+    'missing-capability': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.missingCapability, lacksCapability],
+    unhealthy: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unhealthy, () => 'Reported a status other than `ok`'],
+    'down-after-not-ready': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, ({ cause }) => cause],
+    refused: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
+    'all-refused': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, refused],
+    'tunnel-refused': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
+    'sqs-port-closed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notServingSqs, () => 'Connection refused, but the Raft port answers'],
+    reset: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
+    'tunnel-reset': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
+    'server-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, httpStatus],
+    'down-behind-proxy': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, viaProxy],
+    'not-a-member': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, ({ cause }) => `${cause}, and not reported as a cluster member`],
+    'response-timeout': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
+        ({ timeout }) => `Connected, but no complete response within ${timeout}`,
+    ],
+    'connect-failed': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
+        ({ evidence, timeout }) => timeout ? `No connection within ${timeout}` : `No connection: ${evidence}`,
+    ],
+    'multiple-addresses': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
+        ({ evidence }) => `Host name resolves to several addresses: ${evidence}`,
+    ],
+    'dns-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
+    'member-dns-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
+    'expects-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, () => 'The port does not speak TLS'],
+    'not-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, () => 'The port does not speak HTTP/1.1'],
+    'bad-certificate': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
+        ({ evidence }) => `TLS certificate rejected: ${evidence}`,
+    ],
+    'proxy-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ evidence }) => `Proxy error: ${evidence}`],
+    'proxy-upstream-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, viaProxy],
+    'request-failed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ evidence }) => `Request failed: ${evidence}`],
+    'expects-https': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, () => 'HTTP 400, because the port expects HTTPS'],
+    'https-redirect': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, ({ evidence }) => `Redirects to ${evidence}`],
+    'login-required': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
+    'unexpected-status': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
+    'invalid-body': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse, () => 'HTTP 200, but not JSON with a capability list'],
+    'oversized-body': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse, () => 'HTTP 200, but larger than 1,024 bytes'],
+    'membership-mismatch': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
+        ({ members }) => `Reports only ${members} as members`,
+    ],
+    'raft-unavailable': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
+        ({ evidence, cause }) => `No member list from Raft port ${evidence}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .lowerFirst */ .oZ)(cause)}`,
+    ],
+};
+function statusOf({ failure, earlierFailure }) {
+    if (!failure)
+        return _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.ready;
+    if (failure.code === 'down-after-not-ready' && earlierFailure)
+        return (0,_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .nowDown */ .Z)(DESCRIPTIONS[earlierFailure.code][0]);
+    return DESCRIPTIONS[failure.code][0];
 }
-/** Sets an output of the step, if there is one. */
-function setOutput(name, value) {
-    if (isOnGitHub())
-        _actions_core__WEBPACK_IMPORTED_MODULE_0__/* .setOutput */ .uH(name, value);
+const detailOf = (node) => node.failure ? describeFailure(node.failure, node) : '';
+function describeFailure(failure, node, showsBody = Boolean) {
+    const { code, evidence = '', members = [], cause, timeoutMs, body = '' } = failure;
+    const detail = DESCRIPTIONS[code][1]({
+        evidence: /^(HTTP )?\d+$/.test(evidence) ? evidence : (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(evidence),
+        members: (0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(members, 2),
+        cause: cause ? describeFailure(cause, node, showsBody) : '',
+        timeout: timeoutMs ? (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(timeoutMs) : '',
+        isLegacy: node?.health.status === 'legacy',
+    });
+    return showsBody(body) ? `${detail}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(body)}` : detail;
 }
 
 
 /***/ }),
 
-/***/ 3020:
+/***/ 4512:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   n: () => (/* binding */ MESSAGES),
-/* harmony export */   u: () => (/* binding */ MEMBERSHIP_MESSAGES)
+/* harmony export */   e: () => (/* binding */ summarize),
+/* harmony export */   m: () => (/* binding */ writeHeadline)
 /* harmony export */ });
-const RUNS_OLD_VERSION = 'runs an elastickv from before 5 May 2026, which loses the messages of partitioned queues';
-const READ_LOG = 'On {hosts}, check whether elastickv is running, and read its log. What to do next: {runbook}#a-node-is-down';
-// Without the brackets in [-], grep would also find itself.
-const SHOW_ADDRESS = `this prints where elastickv listens: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
-   - If it is another port, write that into \`peers\`, as in \`kv01:9400\`.
-   - If it is the address that was asked, elastickv is probably still loading its data: wait a few minutes.
-   - If it is \`localhost\` or \`127.0.0.1\`, only the machine itself can ask elastickv there, and that flag has to change: {runbook}#a-node-is-down`;
-/**
- * All causes of failure, in the order in which people should act: first what may lose messages, then what is
- * down, because no other node may be restarted before that, then what is too old, then what could not be
- * asked, and last what may only be a wrong input.
- *
- * Words in braces are replaced. In `seen`, that is {evidence} and {cause}. In `first`, it is {runbook}, the facts
- * that `collectFacts` returns, and settings such as {raft-port: none}.
- */
-const MESSAGES = {
-    'membership-mismatch': {
-        state: 'ready, but in a separate cluster',
-        but: 'they do not form one cluster',
-        seen: 'is in a cluster that consists only of {evidence}',
-        first: 'Do not restart or replace any node yet: each part may have messages that the other lacks. If `peers` mixes two clusters, such as staging and production, give each of them a step of its own. Otherwise, read {runbook}#a-node-is-not-in-the-cluster',
-    },
-    unhealthy: {
-        state: 'unhealthy',
-        seen: 'says that its status is {evidence}',
-        first: 'Read the log of elastickv on {hosts}. What to do next: {runbook}#a-node-is-down',
-    },
-    'not-a-member': {
-        state: 'down or removed',
-        seen: '{cause}. It is not among the members of the cluster, which are {evidence}',
-        first: 'If somebody has removed it from the cluster on purpose, take it out of `peers`. If you are not sure, leave it there, and read {runbook}#a-node-is-not-in-the-cluster',
-    },
-    refused: {
-        state: 'down',
-        seen: 'refused the connection: nothing is listening on that port',
-        first: READ_LOG,
-    },
-    'all-refused': {
-        state: 'not answering',
-        seen: 'refused the connection: nothing is listening on that port',
-        first: `Probably, elastickv listens on another port. On one of these machines, ${SHOW_ADDRESS}
-   - If there is nothing, elastickv is down: {runbook}#a-node-is-down`,
-    },
-    'sqs-port-closed': {
-        state: 'not serving SQS',
-        seen: 'refused the connection. elastickv is running on that machine, but does not listen on that port',
-        first: `On {hosts}, ${SHOW_ADDRESS}
-   - If there is nothing, it was started without that flag: {runbook}#a-node-is-down`,
-    },
-    'tunnel-refused': {
-        state: 'down',
-        seen: 'refused the connection: nothing is listening on that port of this runner',
-        first: 'Check the step before this one, which should open the SSH tunnel to the node, or start the node itself. If it has started a node, read the log of that.',
-    },
-    reset: {
-        state: 'not answering',
-        seen: 'closed the connection without an answer',
-        first: READ_LOG,
-    },
-    'tunnel-reset': {
-        state: 'not answering',
-        seen: 'closed the connection without an answer',
-        first: 'Probably, this is an SSH tunnel, and nothing is listening at its other end. In the step that opens it, compare host and port with the `--sqsAddress` flag of elastickv on that node. If they are right, the node is down: {runbook}#a-node-is-down',
-    },
-    'response-timeout': {
-        state: 'not answering',
-        seen: 'accepted the connection, but gave no answer within {evidence}',
-        first: 'Read the log of elastickv on {hosts}. If the node is well, but far away, give it more time: {longerTimeout}. What to do next: {runbook}#a-node-is-down',
-    },
-    'connect-failed': {
-        state: 'not reached',
-        seen: 'could not be reached: {evidence}',
-        first: 'Check whether {hosts} is up. If it is, look for a firewall between that machine and this runner. What to do next: {runbook}#a-node-is-down',
-    },
-    'server-error': {
-        state: 'probably down',
-        seen: 'answered {evidence}, which does not come from elastickv',
-        first: 'Probably, a load balancer or a reverse proxy answered, because the node behind it is down. Find out which machine that is, check there whether elastickv is running, and read its log. What to do next: {runbook}#a-node-is-down',
-    },
-    'too-old': {
-        state: 'too old',
-        seen: RUNS_OLD_VERSION,
-        first: 'If the cluster has no queue with a `PartitionCount` yet, upgrade elastickv on {hosts}: one node at a time, and only while all other nodes are up. If it has one, or if you are not sure, first read {runbook}#a-node-is-too-old',
-    },
-    'too-old-image': {
-        state: 'too old',
-        seen: RUNS_OLD_VERSION,
-        first: 'If this is the test of an image, do not deploy that image. If it is a tunnel to a node in use, read {runbook}#a-node-is-too-old',
-    },
-    'multiple-addresses': {
-        state: 'not asked (several machines)',
-        seen: 'is the name of several machines: {evidence}',
-        first: 'In `peers`, list each node by itself, not a load balancer or a common name.',
-    },
-    'dns-error': {
-        state: 'not asked (unknown name)',
-        seen: 'could not be looked up: this runner does not know the name',
-        first: 'Check how the name is spelled in `peers`. If it is right, connect this runner to the network that knows the name, for example by a VPN, or write the IP address.',
-    },
-    'member-dns-error': {
-        state: 'not asked (unknown name)',
-        seen: 'could not be looked up: only the cluster knows the name',
-        first: 'Add this node to `peers`, by a name or an IP address that this runner knows.',
-    },
-    'expects-http': {
-        state: 'not asked (http, not https)',
-        seen: 'speaks http, not https',
-        first: 'In `peers`, write {httpAddresses}.',
-    },
-    'expects-https': {
-        state: 'not asked (https, not http)',
-        seen: 'speaks https, not http',
-        first: 'In `peers`, write {httpsAddresses}.',
-    },
-    'https-redirect': {
-        state: 'not asked (https, not http)',
-        seen: 'redirects to https: {evidence}',
-        first: 'In `peers`, write that `https` address.',
-    },
-    'not-http': {
-        state: 'not asked (wrong port)',
-        seen: 'speaks another protocol than http on that port, probably that of Raft',
-        first: 'In `peers`, write the port from the `--sqsAddress` flag of elastickv{usualSqsPort}.',
-    },
-    'bad-certificate': {
-        state: 'not asked (certificate)',
-        seen: 'has a certificate that this runner does not accept: {evidence}',
-        first: 'If your own certificate authority has signed it, store the certificate of that authority on the runner, and set `NODE_EXTRA_CA_CERTS: /path/to/that/file.pem` in the `env` of this step. Otherwise, check whether the certificate is still valid, and whether it is for the name in `peers`.',
-    },
-    'proxy-error': {
-        state: 'not asked (proxy)',
-        seen: 'could not be asked through the proxy of this runner: {evidence}',
-        first: 'To ask without the proxy, set {noProxy} in the `env` of this step. If the runner has no other way to the nodes, it needs an http proxy that lets this request through.',
-    },
-    'login-required': {
-        state: 'not asked (login)',
-        seen: 'answered {evidence}. That does not come from elastickv, but from a proxy in front of it, which probably wants a login',
-        first: 'Let the path `/sqs_health` through that proxy without a login. If another address leads past the proxy to the node, list that instead.',
-    },
-    'invalid-response': {
-        state: 'not asked (wrong address)',
-        seen: 'answered {evidence}, which is not the health report of elastickv',
-        first: 'Probably, another program uses that port. In `peers`, write the host and the port from the `--sqsAddress` flag of elastickv{usualSqsPort}.',
-    },
-    'request-failed': {
-        state: 'not asked',
-        seen: 'could not be asked: {evidence}',
-        first: 'Check the address in `peers`, and read the log of elastickv on {hosts}. What to do next: {runbook}#a-node-is-down',
-    },
-    'missing-capability': {
-        state: 'without that capability',
-        seen: 'does not advertise {evidence}',
-        first: 'Check how the `capability` input is spelled. If it is right, the node needs a newer elastickv: {runbook}#restart-or-upgrade-nodes',
-    },
-    'raft-unavailable': {
-        state: 'ready, but silent at the Raft port',
-        but: 'a Raft port does not answer',
-        seen: 'did not name the members of its cluster, because port {evidence} {cause}',
-        first: "Compare the `raft-port` input with what this prints on {hosts}: `ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'`. If there is a `--raftGroups` flag, write all of its ports, as in {raft-port: 50051,50061}.",
-    },
-};
-const ONLY_LIST = 'Only the nodes in `peers` were asked. This check cannot see whether the cluster has others, because port {evidence} {cause}.';
-/** All doubts about a cluster. Words in braces are replaced as above. */
-const MEMBERSHIP_MESSAGES = {
-    'unprobed-members': {
-        but: 'the cluster has more',
-        seen: 'The cluster has more members than were asked: {evidence}.',
-        first: 'In `peers`, list each of them. If a machine runs several nodes, write each with its port, as in `kv01:9324, kv01:9325`.',
-    },
-    'single-node': {
-        but: 'the cluster may have more',
-        seen: 'There is only one node in `peers`, and this check cannot see whether its cluster has others, because port {evidence} {cause}.',
-        first: 'In `peers`, list all nodes of the cluster. If this address is an SSH tunnel, open one to each node. If there is only this node, set {raft-port: none}.',
-    },
-    'only-list': {
-        seen: ONLY_LIST,
-        first: 'That is usual. Make sure that `peers` has all nodes.',
-    },
-    'only-runner': {
-        seen: ONLY_LIST,
-        first: 'If this address is an SSH tunnel, open one to each node, and list all of them.',
-    },
-};
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2296);
+/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3501);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7999);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2822);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5655);
+
+
+
+
+
+
+function writeHeadline(verdict, capability) {
+    if (verdict.outcome !== 'passed-with-warning')
+        return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`;
+    const outages = groupByStatus(verdict.nodes).map((group) => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(group.map(_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et), 2)} ${(0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).predicate(group.length)}`);
+    return `Passed with a warning: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(outages)}, but the queues already exist (${countReady(verdict)})`;
+}
+function summarize(verdict, capability) {
+    const { nodes, clusterFailure } = verdict;
+    const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``;
+    const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).count(group.length));
+    const membershipFailures = nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) && node.failure).length;
+    const problem = clusterFailure
+        ? _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem
+        : membershipFailures > 0 && `${membershipFailures} failed the membership check`;
+    return [
+        `${countReady(verdict)} for ${purpose}`,
+        counts.length > 0 ? ` (${counts.join(', ')})` : '',
+        problem ? `, ${counts.length > 0 ? 'and' : 'but'} ${problem}` : '',
+    ].join('');
+}
+function countReady({ nodes, discovery }) {
+    const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
+    const noun = `${discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`;
+    return `${readyCount} of ${nodes.length} ${noun} ${readyCount === 0 ? 'confirmed ready' : 'ready'}`;
+}
+const groupByStatus = (nodes) => [
+    ...(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$z)((0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(nodes), (node) => (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label).values(),
+];
 
 
 /***/ }),
@@ -2902,28 +3255,22 @@ const MEMBERSHIP_MESSAGES = {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   PZ: () => (/* binding */ nameMembers),
+/* harmony export */   db: () => (/* binding */ nameNodes),
 /* harmony export */   et: () => (/* binding */ nameNode),
-/* harmony export */   s$: () => (/* binding */ addressWithPort),
-/* harmony export */   zu: () => (/* binding */ nameEach)
+/* harmony export */   s$: () => (/* binding */ addressWithPort)
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
 
-/** Names a node by the address that was asked, and by the name that the user gave it. */
-function nameNode({ name, url, isListed }) {
+function nameNode({ name, url }) {
     const address = addressWithPort(url);
-    return ((0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .quote */ .hD)(name ? `${name} (${address})` : address) +
-        (isListed ? '' : ' (a member that is missing in `peers`)'));
+    return (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(name ? `${name} (${address})` : address, 150);
 }
-/** Names nodes at the beginning of a sentence about each of them. */
-function nameEach(nodes) {
-    const names = nodes.map(nameNode);
-    const last = names.pop();
-    return names.length > 0 ? `Each of ${names.join(', ')} and ${last}` : `${last}`;
-}
-/** The address with its port, which a URL leaves out if it is the usual one of its protocol. */
+const nameNodes = (nodes) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .joinItems */ .Vp)(nodes.map(nameNode));
+const nameMembers = (members, limit = 5) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .joinItems */ .Vp)([...new Set(members.map(({ id, host }) => `${id} at ${host}`))].map(_text_js__WEBPACK_IMPORTED_MODULE_0__/* .untrusted */ .bp), limit);
 function addressWithPort({ protocol, hostname, port, pathname }) {
-    const usualPort = protocol === 'https:' ? 443 : 80;
-    return `${hostname}:${port || usualPort}${pathname}`.replace(/\/$/, '');
+    const defaultPort = protocol === 'https:' ? 443 : 80;
+    return `${hostname}:${port || defaultPort}${pathname}`.replace(/\/$/, '');
 }
 
 
@@ -2933,242 +3280,673 @@ function addressWithPort({ protocol, hostname, port, pathname }) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   a: () => (/* binding */ toJson)
+/* harmony export */   B: () => (/* binding */ toReportOutput),
+/* harmony export */   d: () => (/* binding */ toJsonDocument)
 /* harmony export */ });
-/* harmony import */ var _inputs_peers_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7356);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(182);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2296);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3501);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7999);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5655);
 
 
 
-/** Writes the output `report`: the nodes as JSON in which a shell finds nothing to run. */
-function toJson(verdict) {
-    const { nodes, clusterFailure } = verdict;
-    // While a node is down, the others are shown as they are.
-    const warning = nodes.every(_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isReady */ .i) ? (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .findWarning */ .K9)(verdict) : undefined;
-    const rows = nodes.map((node) => {
+
+function toReportOutput(verdict) {
+    const nodes = listNodes(verdict, (body) => /^[\w\s.,:/-]+$/.test(body));
+    return JSON.stringify(nodes, (_key, value) => typeof value === 'string' ? value.replace(/[^\w.,:/=@+[\]-]+/g, ' ').trim() : value);
+}
+function toJsonDocument(report, verdict, inputs) {
+    const states = new Map(verdict?.queues.map(({ name, state }) => [name, state]));
+    const document = {
+        outcome: verdict?.outcome ?? 'failed',
+        message: (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(report.headline),
+        nodes: verdict ? listNodes(verdict) : [],
+        queues: inputs?.queues.map((name) => ({ name, state: states.get(name) ?? 'not-queried' })) ?? [],
+        advice: [report.note, report.warning, ...report.advice].flatMap((text) => text ? (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(text) : []),
+    };
+    return JSON.stringify(document, null, 2).replace(/#(?=#)|[^\n\P{C}]|[\u2028\u2029]/gu, (match) => match.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`));
+}
+function listNodes({ nodes, clusterFailure }, showsBody) {
+    const sharedFailure = nodes.every(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_) ? clusterFailure : undefined;
+    const clusterDetail = sharedFailure ? (0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .describeClusterFailure */ .mY)(sharedFailure, 3) : '';
+    return nodes.map((node) => {
         const { name, raftId, url, health, failure, latencyMs } = node;
-        // A node that is ready gets this status if something is wrong with its cluster, or not certain.
-        const isRaftError = (0,_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isReady */ .i)(node) && (failure !== undefined || (warning && clusterFailure));
+        const detail = failure ? (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFailure */ .Ic)(failure, node, showsBody) : clusterDetail;
         return {
-            name: name || raftId || (0,_inputs_peers_js__WEBPACK_IMPORTED_MODULE_0__/* .addressOf */ .c)(url),
-            url,
-            status: isRaftError ? 'raft-error' : health.status,
+            name: name || raftId || (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .formatAddress */ .M0)(url),
+            url: url.href,
+            status: (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) && (failure || sharedFailure) ? 'raft-error' : health.status,
             capabilities: health.capabilities,
-            detail: failure ? (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFailure */ .Ic)(failure) : warning ? (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .describeWarning */ .U9)(warning) : '',
+            detail: (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(detail),
             latencyMs,
         };
     });
-    return JSON.stringify(rows, (_, value) => typeof value === 'string' ? value.replace(/[^\w.,:/=@+[\]-]+/g, ' ').trim() : value);
 }
 
 
 /***/ }),
 
-/***/ 7107:
+/***/ 8991:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Z: () => (/* binding */ trackProgress)
+/* harmony export */ });
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2296);
+/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3501);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7999);
+/* harmony import */ var _headline_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4512);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2822);
+/* harmony import */ var _statuses_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9534);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(5655);
+
+
+
+
+
+
+
+const HEARTBEAT_MS = 60_000;
+const MAX_TIMELINE_ENTRIES = 100;
+function trackProgress(context, log) {
+    const { capability, waitMs } = context.inputs;
+    const startedAt = performance.now();
+    const elapsedMs = () => performance.now() - startedAt;
+    const timeLeft = () => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(Math.max(0, waitMs - elapsedMs()))} left`;
+    const stamp = (text) => `[${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(elapsedMs())}] ${text}`;
+    let states;
+    let status = 'first poll in progress';
+    let entries = [];
+    let entryCount = 0;
+    let nextHeartbeatMs = HEARTBEAT_MS;
+    function tick() {
+        log.setStatusLine(`Waiting, ${timeLeft()}: ${status}`);
+        if (elapsedMs() < nextHeartbeatMs)
+            return;
+        nextHeartbeatMs += HEARTBEAT_MS;
+        log.write(stamp(`Still waiting, ${timeLeft()}: ${status}`));
+    }
+    const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined;
+    function onPoll(verdict, willRetry) {
+        status = (0,_headline_js__WEBPACK_IMPORTED_MODULE_3__/* .summarize */ .e)(verdict, capability);
+        if (ticker && !willRetry) {
+            clearInterval(ticker);
+            log.setStatusLine('');
+        }
+        if (!states && !willRetry)
+            return;
+        if (!states) {
+            log.write(`Waiting up to ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}: ${status}`);
+            log.write(`${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .toNumberedList */ .SO)((0,_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .T)(verdict, context))}\n`);
+        }
+        const current = collectStates(verdict);
+        const changes = describeChanges(states, current).map(stamp);
+        for (const change of changes)
+            log.write(change);
+        entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES);
+        entryCount += changes.length;
+        states = current;
+        if (willRetry)
+            tick();
+        else
+            log.write('');
+    }
+    function timeline() {
+        const omittedCount = entryCount - entries.length;
+        const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : [];
+        return states && { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] };
+    }
+    return { onPoll, timeline };
+}
+function collectStates({ nodes, clusterFailure }) {
+    const states = new Map();
+    for (const node of nodes)
+        states.set(node.url.href, {
+            name: (0,_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNode */ .et)(node),
+            state: (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(node).label,
+            whenGone: 'No longer required',
+        });
+    if (clusterFailure) {
+        const state = `Failed (${_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem})`;
+        states.set('cluster', { name: 'Membership check', state, whenGone: 'No longer failing' });
+    }
+    return states;
+}
+function describeChanges(before, after) {
+    const changes = [];
+    for (const [key, { name, state }] of after) {
+        const previous = before?.get(key)?.state;
+        if (!before && state === _statuses_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .X.ready.label)
+            continue;
+        if (state !== previous)
+            changes.push(`${name}: ${previous ? `${previous} → ` : ''}${state}`);
+    }
+    for (const [key, { name, state, whenGone }] of before ?? [])
+        if (!after.has(key))
+            changes.push(`${name}: ${state} → ${whenGone}`);
+    return changes;
+}
+
+
+/***/ }),
+
+/***/ 9854:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   J: () => (/* binding */ warnAboutQueues),
+/* harmony export */   a: () => (/* binding */ explainQueues)
+/* harmony export */ });
+/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2996);
+/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(301);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7999);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2822);
+/* harmony import */ var _remediations_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6470);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5655);
+
+
+
+
+
+
+const warnAboutQueues = ({ queues }, context) => `The release can proceed because everything in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't create any other partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`;
+function explainQueues(verdict, context) {
+    return [...(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$z)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
+        if (state === 'partitioned')
+            return [];
+        const [{ node, evidence = '', failure }] = queues;
+        const result = failure ? (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .lowerFirst */ .oZ)((0,_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFailure */ .Ic)(failure)) : (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(evidence);
+        return MESSAGES[state]({
+            context,
+            queues: nameQueues(queues),
+            isOne: queues.length === 1,
+            lookupFailed: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}, so the outage blocks the release.**${node ? ` The lookup on ${(0,_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${result}.` : ''}`,
+            evidence,
+            hasMajority: (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(verdict),
+        });
+    });
+}
+const nameQueues = (queues) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(name)));
+const QUORUM_LOST = 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
+const MESSAGES = {
+    missing: ({ context, queues, isOne }) => `**${queues} ${isOne ? 'does' : 'do'} not exist yet, so the outage blocks the release.** Don't create a partitioned queue until all nodes are ready. If it should already exist, check the spelling in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
+    'not-partitioned': ({ context, queues, isOne }) => `**${queues} ${isOne ? 'is' : 'are'} not partitioned, so the outage blocks the release.** If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
+    unauthorized: ({ context, lookupFailed }) => {
+        const names = context.isCli
+            ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
+            : 'the inputs `access-key-id` and `secret-access-key`';
+        return context.inputs.credentials
+            ? `${lookupFailed} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
+            : `${lookupFailed} elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.`;
+    },
+    unavailable: ({ context, lookupFailed, evidence, hasMajority }) => {
+        if (!hasMajority)
+            return `${lookupFailed} ${QUORUM_LOST}`;
+        return evidence.includes('leader')
+            ? `${lookupFailed} A leader election may still be under way. Try again in a minute, or set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'wait', '5m')}.`
+            : `${lookupFailed} Read the log of that node, and of any reverse proxy in front of it.`;
+    },
+    'unexpected-response': ({ context, lookupFailed }) => `${lookupFailed} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. That exposes the SQS API unless elastickv requires authentication.`,
+    'no-response': ({ context, lookupFailed, hasMajority }) => `${lookupFailed} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${(0,_remediations_js__WEBPACK_IMPORTED_MODULE_2__/* .longerTimeout */ .JP)(context)}.` : QUORUM_LOST}`,
+    'not-queried': ({ lookupFailed }) => `${lookupFailed} No node is ready, so none was queried.`,
+};
+
+
+/***/ }),
+
+/***/ 6470:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   JP: () => (/* binding */ longerTimeout),
+/* harmony export */   bs: () => (/* binding */ REMEDIATIONS)
+/* harmony export */ });
+/* unused harmony export adviseUpgrade */
+/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(301);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2822);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5655);
+
+
+
+const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If the cluster has no partitioned queues yet, upgrade one node at a time, and only while all other nodes are up. If it has any, or you aren't sure, read the runbook first, because an upgrade can make messages unrecoverable. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
+const longerTimeout = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'timeout', (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
+const peers = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'peers');
+const downRunbook = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-down');
+const checkProcess = (context) => `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`;
+const checkSqsAddress = (context, where, ifNothing) => `To see where elastickv listens, run this ${where}: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
+   - If it shows a different port, put that port in ${peers(context)}, as in \`HOST:PORT\`.
+   - If it shows the address that was probed, the node is probably still loading its data or catching up. Wait a few minutes.
+   - If it shows \`localhost\` or \`127.0.0.1\`, only that host can connect. Binding to another address exposes the port, so check your firewall first. Change the flag on one node at a time.
+   - If it shows nothing, ${ifNothing}. ${downRunbook(context)}`;
+const useScheme = (scheme) => (context, nodes) => {
+    const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .addressWithPort */ .s$)(url)}`);
+    return `In ${peers(context)}, use ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
+};
+const useSqsPort = (context, nodes) => {
+    const hasTriedDefault = nodes.some(({ url }) => url.port === '9324');
+    return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ' (usually port 9324)'}.`;
+};
+const checkResponder = (context, nodes) => `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`;
+const bypassProxy = (context, nodes) => {
+    const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)]);
+    const setting = context.isCli
+        ? `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
+        : `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
+    return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, it must be an HTTP proxy that allows this request.`;
+};
+const REMEDIATIONS = {
+    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, follow the runbook. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
+    'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
+    'not-a-member': (context, [node]) => `The members are ${(0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. If the node was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed and don't start it before reading the runbook. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    refused: checkProcess,
+    'all-refused': (context) => `When every node refuses, the port is often wrong. ${checkSqsAddress(context, 'on one of the hosts', 'elastickv is down or was started without that flag')}`,
+    'sqs-port-closed': (context) => checkSqsAddress(context, 'on that host', 'it was started without that flag. Add it, restarting one node at a time and only while all others are up'),
+    'tunnel-refused': () => 'This is a loopback address, so check the earlier step that should open the SSH tunnel or start the node. If it started a node, read the log of that node.',
+    reset: checkProcess,
+    'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
+    'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${longerTimeout(context)}. ${downRunbook(context)}`,
+    'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
+    'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running behind it, and read its log. ${downRunbook(context)}`,
+    'down-behind-proxy': (context, nodes) => `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
+    'too-old': adviseUpgrade,
+    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this is a tunnel to a live node, read the runbook before you upgrade it. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
+    'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, list the nodes individually instead of a load balancer or shared DNS name.`,
+    'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect this runner to the network that resolves the name (for example, over a VPN), or use the IP address.`,
+    'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that this runner can resolve.`,
+    'expects-http': useScheme('http'),
+    'expects-https': useScheme('https'),
+    'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
+    'not-http': (context, nodes) => `It may be the Raft port. ${useSqsPort(context, nodes)}`,
+    'bad-certificate': (context) => `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
+    'proxy-error': bypassProxy,
+    'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
+    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. List an address that bypasses the proxy, or have it allow \`GET /sqs_health\` without a login. If you use ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'queues')}, it must also allow \`POST /\`, which exposes the SQS API unless elastickv requires authentication.`,
+    'unexpected-status': checkResponder,
+    'invalid-body': checkResponder,
+    'oversized-body': checkResponder,
+    'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
+    'missing-capability': (context) => `Check the spelling of ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
+    'raft-unavailable': (context) => `Set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} to the port in the node's \`--address\` flag, or to all ports in \`--raftGroups\` if it has that flag. If this runner can't reach those ports, unset it rather than opening them. To see the flags, run this on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\``,
+};
+
+
+/***/ }),
+
+/***/ 8850:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Uc: () => (/* binding */ describeError),
+/* harmony export */   XZ: () => (/* binding */ describeVerdict)
+/* harmony export */ });
+/* unused harmony export HOW_TO_RERUN */
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2296);
+/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3501);
+/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7999);
+/* harmony import */ var _headline_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(4512);
+/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(2822);
+/* harmony import */ var _queue_messages_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(9854);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(5655);
+
+
+
+
+
+
+
+
+const TONES = {
+    passed: 'success',
+    'passed-with-warning': 'warning',
+    failed: 'failure',
+};
+function describeVerdict(verdict, context, timeline) {
+    const { outcome, nodes } = verdict;
+    const { capability, timeoutMs, waitMs, warnings } = context.inputs;
+    const tone = TONES[outcome];
+    return {
+        tone,
+        headline: (0,_headline_js__WEBPACK_IMPORTED_MODULE_4__/* .writeHeadline */ .m)(verdict, capability),
+        note: (0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .describeScope */ .OI)(verdict, context),
+        warning: outcome === 'passed-with-warning' ? (0,_queue_messages_js__WEBPACK_IMPORTED_MODULE_5__/* .warnAboutQueues */ .J)(verdict, context) : '',
+        table: {
+            header: ['Node', 'Status', 'Capabilities', 'Latency', 'Detail'],
+            rows: nodes.map((node) => toRow(node, tone)),
+            failingRows: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(nodes).map((node) => toRow(node, tone)),
+        },
+        advice: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .T)(verdict, context),
+        closing: outcome === 'failed' && !context.isCli ? HOW_TO_RERUN : '',
+        inputWarnings: warnings,
+        timeline,
+        circumstances: [
+            `timeout ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)}`,
+            ...(waitMs > 0 ? [`wait ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(waitMs)}`] : []),
+            (0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .describeMembership */ .wh)(verdict),
+        ],
+    };
+}
+const HOW_TO_RERUN = 'After fixing a node, rerun this job (or requeue the pull request). After editing the workflow, start a new run, because a rerun uses the old file.';
+function toRow(node, failureTone) {
+    const { health, failure, latencyMs, isListed } = node;
+    const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable';
+    const hasList = hasResponded && health.status !== 'malformed' && health.status !== 'http-error';
+    const capabilities = health.capabilities.length > 0 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(health.capabilities.join(', '), 50) : 'none';
+    return {
+        tone: failure ? failureTone : 'success',
+        cells: [
+            (0,_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNode */ .et)(node) + (isListed ? '' : ' (discovered)'),
+            (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label,
+            hasList ? capabilities : '',
+            hasResponded ? `${latencyMs} ms` : '',
+            (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .detailOf */ .Rw)(node),
+        ],
+    };
+}
+function describeError(error, { isCli }) {
+    if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .InputError */ .dz)
+        return {
+            tone: 'failure',
+            headline: 'Failed: invalid input, so no node was probed',
+            advice: error.errors.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(line)),
+            closing: isCli
+                ? 'Run `htfifo-gate --help` for usage.'
+                : 'After setting a variable or secret, rerun this job. After editing the workflow, start a new run, because a rerun uses the old file.',
+        };
+    return {
+        tone: 'failure',
+        headline: 'Failed: htfifo-gate crashed',
+        advice: [
+            `${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(`${error}`, 300)} is a bug in htfifo-gate ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .VERSION */ .xv}, and says nothing about your nodes. Please report it, with the stack trace from the log.`,
+        ],
+    };
+}
+
+
+/***/ }),
+
+/***/ 3759:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
-  Tw: () => (/* binding */ reportProblems),
-  Ki: () => (/* binding */ reportVerdict),
-  ot: () => (/* binding */ startProgress)
+  a: () => (/* binding */ Reporter)
 });
-
-// UNUSED EXPORTS: describeRetry, reportProgress
-
-// EXTERNAL MODULE: ./src/inputs/reader.ts
-var reader = __nccwpck_require__(9066);
-// EXTERNAL MODULE: ./src/model.ts
-var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/report/advice.ts
-var advice = __nccwpck_require__(2296);
-// EXTERNAL MODULE: ./src/report/messages.ts
-var messages = __nccwpck_require__(3020);
-;// CONCATENATED MODULE: ./src/report/headline.ts
-
-
-
-/** Says in a line how the nodes are, such as "1 of 3 nodes ready for partitioned FIFO queues, 1 too old, 1 down". */
-function writeHeadline(verdict, capability) {
-    const { nodes, discovery, clusterFailure } = verdict;
-    const readyCount = nodes.filter(model/* isReady */.i).length;
-    const total = `${nodes.length} ${discovery !== 'members' ? 'listed node' : 'node'}${nodes.length === 1 ? '' : 's'}`;
-    // Nodes that could not be asked may well be ready, so this does not say that none is.
-    if (readyCount === 0)
-        return `Of ${total}: ${countStates(nodes)}`;
-    const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : capability;
-    const summary = `${readyCount} of ${total} ready for ${purpose}`;
-    if (readyCount < nodes.length)
-        return `${summary}, ${countStates(nodes)}`;
-    // All nodes are ready, but one may be in a separate cluster, or the cluster may have more.
-    const [code] = (0,advice/* groupByCause */.wn)(nodes)[0] ?? [];
-    const { but } = (code && messages/* MESSAGES */.n[code]) ?? (clusterFailure && messages/* MEMBERSHIP_MESSAGES */.u[clusterFailure.code]) ?? {};
-    return but ? `${summary}, but ${but}` : summary;
-}
-/** The state of a node in a few words. */
-const findState = ({ failure }) => failure ? messages/* MESSAGES */.n[failure.code].state : 'ready';
-/** Counts the nodes in each state, but not those that are ready. */
-function countStates(nodes) {
-    const others = nodes.filter((node) => !(0,model/* isReady */.i)(node));
-    const states = new Set((0,advice/* groupByCause */.wn)(others).map(([code]) => messages/* MESSAGES */.n[code].state));
-    return [...states]
-        .map((state) => `${others.filter((node) => findState(node) === state).length} ${state}`)
-        .join(', ');
-}
-
-// EXTERNAL MODULE: ./src/report/log.ts
-var log = __nccwpck_require__(6472);
-// EXTERNAL MODULE: ./src/report/names.ts
-var names = __nccwpck_require__(2822);
-// EXTERNAL MODULE: ./src/report/format.ts
-var format = __nccwpck_require__(2011);
-// EXTERNAL MODULE: ./src/report/text.ts
-var report_text = __nccwpck_require__(5655);
-;// CONCATENATED MODULE: ./src/report/queue-messages.ts
-
-
-/** Says why silent nodes do not fail the step, or why they still do although the input `queues` is set. */
-function explainQueues(queues) {
-    const namesOf = (wanted) => queues
-        .filter(({ state }) => state === wanted)
-        .map(({ name }) => (0,report_text/* quote */.hD)(name))
-        .join(', ');
-    const problems = Object.keys(PROBLEMS)
-        .filter((state) => namesOf(state))
-        .map((state) => (0,format/* fill */.G)(PROBLEMS[state], { queues: namesOf(state) }));
-    return problems.length > 0
-        ? problems.join(' ')
-        : `This step passes, because the cluster already has ${namesOf('partitioned')}. If the release creates any other partitioned queue, add it to \`queues\`: it must not be created before all nodes are ready.`;
-}
-const PROBLEMS = {
-    missing: 'A node that does not answer fails this step, because the cluster does not have {queues} yet. Do not create that before all nodes are ready. If it should be there, check how the name is spelled.',
-    'not partitioned': 'A node that does not answer fails this step, because {queues} has no `PartitionCount`.',
-    forbidden: 'A node that does not answer fails this step, because elastickv asks for an access key, so this check cannot see whether {queues} is there. If the release creates no partitioned queue, you can take this step out of it.',
-    unknown: 'A node that does not answer fails this step, because no node could say whether the cluster has {queues}. Perhaps they are just choosing a new leader.',
-};
 
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __nccwpck_require__(3024);
-// EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 7 modules
-var core = __nccwpck_require__(1210);
+// EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 4 modules
+var core = __nccwpck_require__(5533);
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/report/failures.ts
+var failures = __nccwpck_require__(7999);
+// EXTERNAL MODULE: ./src/report/names.ts
+var names = __nccwpck_require__(2822);
+// EXTERNAL MODULE: ./src/report/text.ts
+var report_text = __nccwpck_require__(5655);
+;// CONCATENATED MODULE: ./src/report/debug.ts
+
+
+
+function describeRequest(request) {
+    const { method, url, resolvedAddress, proxy, response, members = [], failure, durationMs, } = request;
+    const error = (failure?.cause ?? failure)?.evidence;
+    const fields = [
+        `${method} ${(0,report_text/* code */.aY)(url, 400)}`,
+        resolvedAddress && `address ${resolvedAddress}`,
+        `proxy ${proxy ?? 'none'}`,
+        response && `HTTP ${response.statusCode}`,
+        response && `body ${(0,report_text/* code */.aY)(`${response.body}`, 300)}`,
+        members.length > 0 && `members ${(0,names/* nameMembers */.PZ)(members, 50)}`,
+        failure && (0,failures/* describeFailure */.Ic)(failure),
+        error && `error ${(0,report_text/* code */.aY)(error, 300)}`,
+        `${durationMs} ms`,
+    ];
+    return (0,report_text/* toPlainText */.bo)(fields.filter(Boolean).join(' | '));
+}
+
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __nccwpck_require__(7975);
+;// CONCATENATED MODULE: ./src/report/log.ts
+
+
+const COLORS = { success: 'green', warning: 'yellow', failure: 'red' };
+const CLEAR_LINE = '\r\x1b[K';
+class Log {
+    #stream;
+    #keepBackticks;
+    #statusLine = '';
+    constructor(stream, { keepBackticks = false } = {}) {
+        this.#stream = stream;
+        this.#keepBackticks = keepBackticks;
+    }
+    get isTerminal() {
+        return this.#stream.isTTY === true && process.env.TERM !== 'dumb';
+    }
+    write(markdown, tone) {
+        this.writeVerbatim((0,report_text/* toPlainText */.bo)(markdown, { keepBackticks: this.#keepBackticks }), tone);
+    }
+    writeVerbatim(text, tone) {
+        const lines = text.split('\n').map(report_text/* toLogLine */.gD).join('\n');
+        const color = tone && this.isTerminal && !process.env.NO_COLOR && COLORS[tone];
+        const styled = color ? (0,external_node_util_.styleText)(color, lines, { validateStream: false }) : lines;
+        this.#stream.write(`${this.#statusLine && CLEAR_LINE}${styled}\n${this.#statusLine}`);
+    }
+    writeTo(stream, line) {
+        if (this.#statusLine)
+            this.#stream.write(CLEAR_LINE);
+        stream.write(`${(0,report_text/* toLogLine */.gD)(line)}\n`);
+        if (this.#statusLine)
+            this.#stream.write(this.#statusLine);
+    }
+    writeTable({ header, rows }) {
+        const body = rows.map(({ cells }) => cells.map((cell) => (0,report_text/* toPlainText */.bo)(cell)));
+        const widths = header.map((title, column) => {
+            const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0));
+            return width && Math.max(width, title.length) + 2;
+        });
+        const align = (cells) => widths
+            .map((width, column) => (width ? cells[column]?.padEnd(width) : ''))
+            .join('')
+            .trimEnd();
+        this.writeVerbatim(align(header.map((title) => title.toUpperCase())));
+        for (const [index, cells] of body.entries())
+            this.writeVerbatim(align(cells), rows[index]?.tone);
+    }
+    setStatusLine(markdown) {
+        if (!this.isTerminal)
+            return;
+        this.#statusLine = (0,report_text/* toLogLine */.gD)((0,report_text/* toPlainText */.bo)(markdown)).slice(0, (this.#stream.columns || 80) - 1);
+        this.#stream.write(CLEAR_LINE + this.#statusLine);
+    }
+}
+
+// EXTERNAL MODULE: ./src/report/report.ts
+var report_report = __nccwpck_require__(8850);
 ;// CONCATENATED MODULE: ./src/report/summary.ts
 
 
-
-
-/** Shows a result in the log, in an annotation if there is something to do, and in the job summary. */
-function showResult({ mark, headline, advice, note, table }) {
-    (0,log/* log */.Rm)(headline); // Of an annotation, the log does not show the title.
-    if (note)
-        (0,log/* log */.Rm)(note);
-    if (advice && (0,log/* isOnGitHub */.ll)()) {
-        const annotate = mark === '❌' ? core/* error */.z3 : core/* warning */.$e;
-        annotate(advice.split('\n').map(report_text/* toLine */.S5).join('\n'), { title: headline });
-    }
-    else if (advice)
-        (0,log/* log */.Rm)(advice);
-    // The toolkit's own way to write the summary is slow to load.
-    const file = process.env.GITHUB_STEP_SUMMARY;
-    if (!file)
-        return;
-    const parts = [`## ${mark} ${headline}`, advice, note, table].filter(Boolean);
-    try {
-        (0,external_node_fs_.appendFileSync)(file, `${parts.join('\n\n')}\n`);
-    }
-    catch (error) {
-        (0,log/* log */.Rm)(`No job summary: ${error.message}`);
-    }
+const ICONS = { success: '✅', warning: '⚠️', failure: '❌' };
+const MAX_OPEN_ROWS = 10;
+const MAX_FAILING_ROWS = 5;
+function renderSummary(report, date) {
+    const { tone, headline, note, warning, table, advice, closing, timeline } = report;
+    const { inputWarnings = [], circumstances = [] } = report;
+    const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0;
+    const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+    const blocks = [
+        `## ${ICONS[tone]} ${headline}`,
+        note,
+        warning,
+        ...inputWarnings.map((line) => `${ICONS.warning} ${(0,report_text/* code */.aY)(line)}`),
+        table && (isLong ? renderFailingRows(table) : renderTable(table.header, table.rows)),
+        advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
+        (0,report_text/* toNumberedList */.SO)(advice),
+        closing,
+        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.header, table.rows)),
+        timeline && renderTimeline(timeline),
+        `<sub>${[time, ...circumstances, `htfifo-gate ${model/* VERSION */.xv}`].join(' · ')}</sub>`,
+    ];
+    return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
-
-;// CONCATENATED MODULE: ./src/report/report.ts
-
-
-
-
-
-
-
-
-
-/** Shows people what the gate found. */
-function reportVerdict(verdict, inputs) {
-    const { outcome, nodes } = verdict;
-    const warning = (0,advice/* findWarning */.K9)(verdict);
-    const rows = nodes.map(describeState);
-    for (const row of rows)
-        (0,log/* log */.Rm)(row.join(': '));
-    const headline = writeHeadline(verdict, inputs.capability);
-    const table = (0,report_text/* toTable */.MR)(['Node', 'State'], rows);
-    if (outcome === 'passed') {
-        const note = warning ? (0,advice/* explainWarning */.Qb)(warning) : '';
-        showResult({ mark: '✅', headline, note, table });
-    }
-    else if (verdict.outcome === 'passed-with-warning') {
-        const passed = `${headline}. Passed, because the queues exist already`;
-        showResult({ mark: '⚠️', headline: passed, advice: advise(verdict, inputs), table });
-    }
-    else {
-        const advice = `${advise(verdict, inputs)}\n\n${describeRetry()}`.trim();
-        showResult({ mark: '❌', headline, advice, table });
-    }
+function renderFailingRows({ header, failingRows }) {
+    if (failingRows.length === 0)
+        return '';
+    const hiddenCount = failingRows.length - MAX_FAILING_ROWS;
+    const table = renderTable(header, failingRows.slice(0, MAX_FAILING_ROWS));
+    return hiddenCount > 0 ? `${table}\n\nAnd ${hiddenCount} more in the full table below.` : table;
 }
-/** Logs progress once a minute, because some CI systems kill a silent step. */
-function startProgress(inputs) {
-    let nextLogAt = 0;
-    return (verdict, remainingMs) => {
-        if (performance.now() < nextLogAt)
+function renderTable(header, rows) {
+    const body = rows.map(({ tone, cells }) => cells.with(1, `${ICONS[tone]} ${cells[1]}`));
+    return [header, header.map(() => '---'), ...body]
+        .map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`)
+        .join('\n');
+}
+const escapeCell = (cell) => cell.replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
+const renderTimeline = ({ elapsedMs, entries }) => collapse(`Waited ${(0,report_text/* formatSeconds */.Xo)(elapsedMs)}`, entries.map((entry) => `- ${entry}`).join('\n'));
+const collapse = (title, content) => `<details><summary>${title}</summary>\n\n${content}\n\n</details>`;
+
+;// CONCATENATED MODULE: ./src/report/reporter.ts
+
+
+
+
+
+
+
+
+const OUTPUT_DELIMITER = 'ghadelimiter_htfifo';
+class Reporter {
+    log;
+    #invocation;
+    #isOnGitHub = Boolean(process.env.GITHUB_OUTPUT);
+    constructor(invocation) {
+        this.#invocation = invocation;
+        this.log = new Log(invocation.isJson ? process.stderr : process.stdout, {
+            keepBackticks: !invocation.isCli,
+        });
+    }
+    get #canUseCommands() {
+        return this.#isOnGitHub && !this.#invocation.isJson;
+    }
+    setOutput(name, value) {
+        const file = process.env.GITHUB_OUTPUT;
+        if (file)
+            (0,external_node_fs_.appendFileSync)(file, `${name}<<${OUTPUT_DELIMITER}
+${value}
+${OUTPUT_DELIMITER}
+`);
+    }
+    maskInput(name) {
+        const value = this.#isOnGitHub && !this.#invocation.isCli && core/* getInput */.V4(name);
+        if (value)
+            core/* setSecret */.Pq(value);
+    }
+    trace = (request) => {
+        if (!this.#invocation.isVerbose)
             return;
-        reportProgress(verdict, inputs, remainingMs, nextLogAt === 0);
-        nextLogAt = performance.now() + 60_000;
+        const line = describeRequest(request);
+        if (this.#canUseCommands && !this.#invocation.isCli)
+            core/* debug */.Yz((0,report_text/* toLogLine */.gD)(line));
+        else
+            this.log.writeTo(process.stderr, `debug: ${line}`);
     };
+    warn(warnings) {
+        for (const warning of warnings) {
+            if (this.#canUseCommands)
+                core/* warning */.$e((0,report_text/* toLogLine */.gD)(warning));
+            else
+                this.log.writeTo(process.stderr, `Warning: ${warning}`);
+        }
+    }
+    publish(report, log = this.#invocation.isJson ? undefined : this.log) {
+        if (log)
+            this.#writeLog(report, log);
+        const file = process.env.GITHUB_STEP_SUMMARY;
+        try {
+            if (file)
+                (0,external_node_fs_.appendFileSync)(file, renderSummary(report, new Date()));
+        }
+        catch (error) {
+            this.log.writeVerbatim(`Could not write the job summary: ${error}`);
+        }
+    }
+    publishError(error) {
+        const log = this.#invocation.isCli ? new Log(process.stderr) : this.log;
+        if (error instanceof Error && !(error instanceof model/* InputError */.dz))
+            log.writeVerbatim(`${error.stack}`);
+        const report = (0,report_report/* describeError */.Uc)(error, this.#invocation);
+        this.publish(report, log);
+        return report;
+    }
+    #writeLog({ tone, headline, note, warning, table, advice, closing }, log) {
+        if (table && !table.isLogged) {
+            log.writeTable(table);
+            log.write('');
+        }
+        log.write(headline, tone);
+        if (note)
+            log.write(note);
+        const body = [warning, (0,report_text/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
+        if (!body)
+            return;
+        if (this.#canUseCommands) {
+            const annotate = tone === 'failure' ? core/* error */.z3 : core/* warning */.$e;
+            const message = (0,report_text/* toPlainText */.bo)(body, { keepBackticks: !this.#invocation.isCli })
+                .split('\n')
+                .map(report_text/* toLogLine */.gD)
+                .join('\n');
+            annotate(message, { title: (0,report_text/* toLogLine */.gD)((0,report_text/* toPlainText */.bo)(headline)) });
+        }
+        else
+            log.write(`\n${body}`);
+    }
 }
-/** Tells people which nodes the gate still waits for and, the first time, what to do. */
-function reportProgress(verdict, inputs, leftMs, isFirst) {
-    for (const node of verdict.nodes)
-        if (node.failure)
-            (0,log/* log */.Rm)(describeState(node).join(': '));
-    if (isFirst)
-        (0,log/* log */.Rm)(advise(verdict, inputs));
-    const leftSeconds = Math.ceil(leftMs / 1_000);
-    (0,log/* log */.Rm)(`${writeHeadline(verdict, inputs.capability)}. Trying again for ${leftSeconds} s.`);
-}
-/** Says what was seen, and what to do first. */
-function advise(verdict, inputs) {
-    const { nodes, clusterFailure, queues } = verdict;
-    const warning = (0,advice/* findWarning */.K9)(verdict);
-    const items = (0,advice/* explainFailures */.vS)(nodes, inputs);
-    if (warning && clusterFailure)
-        items.push((0,advice/* explainWarning */.Qb)(warning));
-    const text = (0,report_text/* toList */.st)(items);
-    if (queues.length === 0)
-        return text;
-    const cause = explainQueues(queues);
-    // If the step passes, people first want to know why.
-    return verdict.outcome === 'passed-with-warning' ? `${cause}\n\n${text}` : `${text}\n\n${cause}`;
-}
-/** Says how to try again after the first steps. A rerun on GitHub uses the old workflow file. */
-const describeRetry = () => (0,log/* isOnGitHub */.ll)()
-    ? 'After a change on the nodes, rerun this job, or queue the pull request again. After a change in the workflow, start a new run.'
-    : '';
-/** Shows people what was wrong with the inputs, or why the check failed unexpectedly. */
-function reportProblems(error) {
-    const isInput = error instanceof reader/* InputError */.dz;
-    const next = isInput
-        ? 'Correct the workflow, and start a new run: a rerun uses the old file.'
-        : 'This is a fault of the check, and not of your nodes. Please report it.';
-    showResult({
-        mark: '❌',
-        headline: isInput ? 'The nodes were not asked: wrong input' : 'The check failed',
-        advice: [...error.message.split('\n').map(report_text/* quote */.hD), next].join('\n\n'),
-    });
-}
-/** Names a node, and says in a few words how it is. */
-function describeState(node) {
-    const mark = node.failure ? ((0,model/* isReady */.i)(node) ? '⚠️' : '❌') : '✅';
-    return [`${mark} ${(0,names/* nameNode */.et)(node)}`, findState(node)];
-}
+
+
+/***/ }),
+
+/***/ 9534:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   X: () => (/* binding */ STATUS),
+/* harmony export */   Z: () => (/* binding */ nowDown)
+/* harmony export */ });
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
+
+const adjective = (label) => ({
+    label,
+    count: (count) => `${count} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(label)}`,
+    predicate: (count) => `${count === 1 ? 'is' : 'are'} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(label)}`,
+});
+const noun = (label, predicate) => ({
+    label,
+    count: (count) => `${count} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(label)}${count === 1 ? '' : 's'}`,
+    predicate: () => predicate,
+});
+const STATUS = {
+    ready: adjective('Ready'),
+    tooOld: adjective('Too old'),
+    missingCapability: adjective('Missing the capability'),
+    unhealthy: adjective('Unhealthy'),
+    down: adjective('Down'),
+    notResponding: adjective('Not responding'),
+    notServingSqs: adjective('Not serving SQS'),
+    unreachable: adjective('Unreachable'),
+    httpError: noun('HTTP error', 'returned an HTTP error'),
+    invalidResponse: noun('Invalid response', 'returned an invalid response'),
+    membershipError: noun('Membership error', 'failed the membership check'),
+};
+const nowDown = (earlier) => ({
+    ...adjective(`${earlier.label} and now down`),
+    predicate: (count) => count === 1
+        ? `was ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(earlier.label)} earlier in this run and is now down`
+        : `were ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(earlier.label)} earlier in this run and are now down`,
+});
 
 
 /***/ }),
@@ -3177,40 +3955,68 @@ function describeState(node) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   MR: () => (/* binding */ toTable),
-/* harmony export */   S5: () => (/* binding */ toLine),
-/* harmony export */   hD: () => (/* binding */ quote),
-/* harmony export */   st: () => (/* binding */ toList)
+/* harmony export */   $z: () => (/* binding */ groupBy),
+/* harmony export */   SO: () => (/* binding */ toNumberedList),
+/* harmony export */   Vp: () => (/* binding */ joinItems),
+/* harmony export */   Xo: () => (/* binding */ formatSeconds),
+/* harmony export */   Zb: () => (/* binding */ upperFirst),
+/* harmony export */   a3: () => (/* binding */ formatDuration),
+/* harmony export */   aY: () => (/* binding */ code),
+/* harmony export */   bo: () => (/* binding */ toPlainText),
+/* harmony export */   bp: () => (/* binding */ untrusted),
+/* harmony export */   gD: () => (/* binding */ toLogLine),
+/* harmony export */   oZ: () => (/* binding */ lowerFirst)
 /* harmony export */ });
-/** Keeps text from the network in its line, where no CI system takes it for a command. */
-const toLine = (text) => text
-    .replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, ' ')
+const toOneLine = (text) => text.replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, ' ');
+const toLogLine = (text) => toOneLine(text)
     .replace(/##(?=\w*\[)/g, '# #')
     .replace(/^\s*:(?=:)/, ': ');
-/** Quotes text as Markdown does, where it becomes no link, mention or emoji. */
-function quote(text) {
+function code(text, maxLength = Number.POSITIVE_INFINITY) {
+    const line = toOneLine(text).trim() || '""';
+    const content = line.length > maxLength ? toOneLine(`${line.slice(0, maxLength - 1)}…`) : line;
     let fence = '`';
-    while (text.includes(fence))
+    while (content.includes(fence))
         fence += '`';
-    return fence === '`' ? `\`${toLine(text)}\`` : `${fence} ${toLine(text)} ${fence}`;
+    return fence === '`' ? `\`${content}\`` : `${fence} ${content} ${fence}`;
 }
-/** Writes a table in Markdown. */
-function toTable(head, rows) {
-    const line = (cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
-    return [head, head.map(() => '---'), ...rows].map(line).join('\n');
+const untrusted = (text) => code(text, 100);
+const MARKUP = /(``+) (.*?) \1|`([^`]*)`|\[([\w ]+)\]\((\S+)\)|\*\*/g;
+const toPlainText = (markdown, { keepBackticks = false } = {}) => markdown.replace(MARKUP, (match, _fence, padded, span, label, url) => {
+    const content = padded ?? span;
+    if (content !== undefined)
+        return keepBackticks ? match : content;
+    return label ? `${label}: ${url}` : '';
+});
+function joinItems(items, limit = 5) {
+    const shown = items.length > limit ? [...items.slice(0, limit), `${items.length - limit} more`] : items;
+    return shown.length > 1 ? `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}` : shown.join('');
 }
-/** Writes paragraphs in Markdown, numbered if there are several. */
-const toList = (paragraphs) => paragraphs.length > 1
-    ? paragraphs.map((text, index) => `${index + 1}. ${text}`).join('\n')
-    : paragraphs.join('');
+const lowerFirst = (text) => text.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase());
+const upperFirst = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+const toNumberedList = (items) => items.map((item, index) => (items.length > 1 ? `${index + 1}. ${item}` : item)).join('\n');
+function formatDuration(ms) {
+    if (ms % 1_000 !== 0)
+        return `${ms}ms`;
+    return ms > 0 && ms % 60_000 === 0 ? `${ms / 60_000}m` : `${ms / 1_000}s`;
+}
+const formatSeconds = (ms) => `${Math.round(ms / 1_000)} s`;
+function groupBy(items, keyOf) {
+    const groups = new Map();
+    for (const item of items) {
+        const key = keyOf(item);
+        if (!groups.get(key)?.push(item))
+            groups.set(key, [item]);
+    }
+    return groups;
+}
 
 
 /***/ }),
 
-/***/ 181:
+/***/ 6982:
 /***/ ((module) => {
 
-module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("buffer");
+module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("crypto");
 
 /***/ }),
 
@@ -3403,27 +4209,35 @@ module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:zlib");
 
 /***/ }),
 
-/***/ 932:
+/***/ 3480:
 /***/ ((module) => {
 
-module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("process");
+module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("querystring");
 
 /***/ }),
 
-/***/ 1210:
+/***/ 7016:
+/***/ ((module) => {
+
+module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("url");
+
+/***/ }),
+
+/***/ 5533:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
+  Yz: () => (/* binding */ debug),
   z3: () => (/* binding */ error),
   V4: () => (/* binding */ getInput),
-  pq: () => (/* binding */ info),
-  uH: () => (/* binding */ setOutput),
+  _o: () => (/* binding */ isDebug),
+  Pq: () => (/* binding */ setSecret),
   $e: () => (/* binding */ warning)
 });
 
-// UNUSED EXPORTS: ExitCode, addPath, debug, endGroup, exportVariable, getBooleanInput, getIDToken, getMultilineInput, getState, group, isDebug, markdownSummary, notice, platform, saveState, setCommandEcho, setFailed, setSecret, startGroup, summary, toPlatformPath, toPosixPath, toWin32Path
+// UNUSED EXPORTS: ExitCode, addPath, endGroup, exportVariable, getBooleanInput, getIDToken, getMultilineInput, getState, group, info, markdownSummary, notice, platform, saveState, setCommandEcho, setFailed, setOutput, startGroup, summary, toPlatformPath, toPosixPath, toWin32Path
 
 ;// CONCATENATED MODULE: external "os"
 const external_os_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("os");
@@ -3555,45 +4369,6 @@ function escapeProperty(s) {
         .replace(/,/g, '%2C');
 }
 //# sourceMappingURL=command.js.map
-;// CONCATENATED MODULE: external "crypto"
-const external_crypto_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("crypto");
-;// CONCATENATED MODULE: external "fs"
-const external_fs_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("fs");
-;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/file-command.js
-// For internal use, subject to change.
-// We use any as a valid input type
-/* eslint-disable @typescript-eslint/no-explicit-any */
-
-
-
-
-function file_command_issueFileCommand(command, message) {
-    const filePath = process.env[`GITHUB_${command}`];
-    if (!filePath) {
-        throw new Error(`Unable to find environment variable for file command ${command}`);
-    }
-    if (!external_fs_namespaceObject.existsSync(filePath)) {
-        throw new Error(`Missing file at path: ${filePath}`);
-    }
-    external_fs_namespaceObject.appendFileSync(filePath, `${utils_toCommandValue(message)}${external_os_namespaceObject.EOL}`, {
-        encoding: 'utf8'
-    });
-}
-function file_command_prepareKeyValueMessage(key, value) {
-    const delimiter = `ghadelimiter_${external_crypto_namespaceObject.randomUUID()}`;
-    const convertedValue = utils_toCommandValue(value);
-    // These should realistically never happen, but just in case someone finds a
-    // way to exploit uuid generation let's not allow keys or values that contain
-    // the delimiter.
-    if (key.includes(delimiter)) {
-        throw new Error(`Unexpected input: name should not contain the delimiter "${delimiter}"`);
-    }
-    if (convertedValue.includes(delimiter)) {
-        throw new Error(`Unexpected input: value should not contain the delimiter "${delimiter}"`);
-    }
-    return `${key}<<${delimiter}${external_os_namespaceObject.EOL}${convertedValue}${external_os_namespaceObject.EOL}${delimiter}`;
-}
-//# sourceMappingURL=file-command.js.map
 ;// CONCATENATED MODULE: external "path"
 const external_path_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("path");
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/core.js
@@ -3674,7 +4449,7 @@ function exportVariable(name, val) {
  * ```
  */
 function setSecret(secret) {
-    issueCommand('add-mask', {}, secret);
+    command_issueCommand('add-mask', {}, secret);
 }
 /**
  * Prepends inputPath to the PATH (for this action and future actions)
@@ -3757,10 +4532,10 @@ function getBooleanInput(name, options) {
 function setOutput(name, value) {
     const filePath = process.env['GITHUB_OUTPUT'] || '';
     if (filePath) {
-        return file_command_issueFileCommand('OUTPUT', file_command_prepareKeyValueMessage(name, value));
+        return issueFileCommand('OUTPUT', prepareKeyValueMessage(name, value));
     }
-    process.stdout.write(external_os_namespaceObject.EOL);
-    command_issueCommand('set-output', { name }, utils_toCommandValue(value));
+    process.stdout.write(os.EOL);
+    issueCommand('set-output', { name }, toCommandValue(value));
 }
 /**
  * Enables or disables the echoing of commands into stdout for the rest of the step.
@@ -3796,7 +4571,7 @@ function isDebug() {
  * @param message debug message
  */
 function debug(message) {
-    issueCommand('debug', {}, message);
+    command_issueCommand('debug', {}, message);
 }
 /**
  * Adds an error issue
@@ -3827,7 +4602,7 @@ function notice(message, properties = {}) {
  * @param message info message
  */
 function info(message) {
-    process.stdout.write(message + external_os_namespaceObject.EOL);
+    process.stdout.write(message + os.EOL);
 }
 /**
  * Begin an output group.

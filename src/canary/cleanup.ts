@@ -1,54 +1,54 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterNode } from '../model.ts'
-import { quote } from '../report/text.ts'
 import { createClient, type QueueClient } from './client.ts'
-import { StepError } from './failures.ts'
-import type { CanaryInputs } from './inputs.ts'
+import { type CanaryInputs, StepError } from './model.ts'
 
-/** Marks the queues that a canary made. No other queue is ever touched. */
+/** Marks a queue as a canary's. Every release uses this tag, and none touches a queue without it. */
 export const CANARY_TAG = 'htfifo-canary'
 
-/** Deletes the canary's queue through all nodes at once, and again until the cluster no longer lists it. */
+/** Deletes the canary's queue through all nodes, and retries until the cluster no longer lists it. */
 export async function deleteQueue(
   nodes: ClusterNode[],
   inputs: CanaryInputs,
-  limitMs: number,
-): Promise<string> {
-  const endsAt = performance.now() + limitMs
-  // There is no signal: a cancelled run deletes its queue, too. GitHub's runner gives it 10 s for that, so each
-  // call has a limit of its own, whatever the input `timeout` says.
+  retryMs: number,
+): Promise<void> {
+  const endsAt = performance.now() + retryMs
+  // No abort signal, because a canceled run must clean up too. The runner kills it after 10 s, so
+  // these calls ignore `timeout`.
   const clients = nodes.map((node) => createClient(node, { ...inputs, timeoutMs: 3_000 }))
   for (;;) {
     const results = await Promise.allSettled(clients.map(deleteIfListed))
-    const wereListed = results.flatMap((result) =>
+    const wasListed = results.flatMap((result) =>
       result.status === 'fulfilled' ? [result.value] : [],
     )
     const errors = results.flatMap((result) =>
       result.status === 'rejected' ? [result.reason as StepError] : [],
     )
-    // Done if a node answers, and none lists the queue. A node that does not answer is ignored.
-    const failedDeletion = errors.find(({ failure }) => failure.call !== 'ListQueues')
-    if (!failedDeletion && wereListed.length > 0 && !wereListed.includes(true))
-      return `the cluster does not list ${quote(inputs.queue)}`
+    // Done once a node answers and none lists the queue. Nodes that can't list queues are ignored.
+    const deletionError = errors.find(({ failure }) => failure.call !== 'ListQueues')
+    if (!deletionError && wasListed.length > 0 && !wasListed.includes(true)) return
     if (performance.now() >= endsAt) {
-      const evidence = 'the queue was still there'
+      // Without --raftSqsMap, only the leader gets as far as checking the credentials.
+      const listError =
+        errors.find(({ failure }) => failure.code !== 'leader-not-mapped') ?? errors[0]
+      const evidence = 'the queue is still listed'
       throw (
-        failedDeletion ??
-        errors[0] ??
-        new StepError({ cause: 'other', call: 'DeleteQueue', evidence })
+        deletionError ??
+        listError ??
+        new StepError({ code: 'other', call: 'DeleteQueue', evidence })
       )
     }
     await sleep(50)
   }
 }
 
-/** Deletes the queue if a node lists it and a canary made it. Returns whether it was listed. */
+/** Deletes the queue if the node lists it and a canary created it. Returns whether it was listed. */
 async function deleteIfListed({ node, sqs, name, url }: QueueClient): Promise<boolean> {
+  // The prefix matches only this queue, because nothing can follow ".fifo".
   const { QueueUrls = [] } = await sqs.listQueues({ QueueNamePrefix: name })
-  // No other queue begins with this name, because nothing may follow .fifo.
   if (QueueUrls.length === 0) return false
   const { Tags = {} } = await sqs.listQueueTags({ QueueUrl: url })
-  if (!(CANARY_TAG in Tags)) throw new StepError({ cause: 'foreign-queue', node, evidence: name })
+  if (!(CANARY_TAG in Tags)) throw new StepError({ code: 'foreign-queue', node })
   await sqs.deleteQueue({ QueueUrl: url })
-  return true // Only the next list shows whether it is gone.
+  return true // Only the next listing proves that it is gone.
 }

@@ -1,35 +1,55 @@
+import { createActionReader, invokedAsAction } from '../inputs/action.ts'
 import { pollCluster } from '../poll.ts'
-import { sendDirectly } from '../probe/http.ts'
-import { setOutput } from '../report/log.ts'
-import { reportProblems, reportVerdict, startProgress } from '../report/report.ts'
+import { connectDirectly } from '../probe/http.ts'
+import { readContext } from '../report/context.ts'
+import { trackProgress } from '../report/progress.ts'
+import { describeVerdict } from '../report/report.ts'
+import { Reporter } from '../report/reporter.ts'
 import { readCanaryInputs } from './inputs.ts'
-import { isProven, reportOutcome } from './report.ts'
+import { isProven } from './model.ts'
+import { describeResult, toGateRow, toLogEntry, toStepRow } from './report.ts'
 import { runSteps } from './steps.ts'
 
-// Nothing is proven until every step has succeeded, however this process ends.
+// Fail closed: however the process ends, nothing is proven until every step has succeeded.
 process.exitCode = 1
 
+const invocation = invokedAsAction()
+const reporter = new Reporter(invocation)
+
 try {
-  setOutput('proven', false)
-  const inputs = readCanaryInputs()
+  reporter.maskInput('access-key-id')
+  reporter.maskInput('secret-access-key')
+  reporter.setOutput('proven', false)
+  const inputs = readCanaryInputs(createActionReader())
+  reporter.warn(inputs.warnings)
+
+  const context = { ...readContext(inputs, invocation), inputs }
   const leaderDeadline = performance.now() + inputs.waitMs
-  // Like the calls of the canary itself, this uses no proxy.
-  const gate = await pollCluster(inputs, sendDirectly, startProgress(inputs))
+  const progress = trackProgress(context, reporter.log)
+  // Like the canary's own calls, its gate bypasses the runner's proxy.
+  const network = { connect: connectDirectly, trace: reporter.trace }
+  const gate = await pollCluster(inputs, network, progress.onPoll)
+  const timeline = progress.timeline()
+
   if (gate.outcome === 'passed') {
-    // From here on, a cancelled run has to delete the queue before it ends.
-    const end = new AbortController()
-    const cancel = () => end.abort()
+    // From here on, a canceled run must delete the queue before it exits.
+    const controller = new AbortController()
+    const cancel = () => controller.abort()
     process.on('SIGINT', cancel).on('SIGTERM', cancel)
 
-    // An election takes 3 s, and GitHub's runner kills a cancelled step after 10 s.
-    const limits = { leaderDeadline, deletionMs: 5_000 }
-    const outcome = await runSteps(gate, inputs, limits, end.signal)
-    reportOutcome(outcome, gate, inputs)
-    if (isProven(outcome)) {
-      setOutput('proven', true)
+    reporter.log.write(toLogEntry(toGateRow(gate, inputs)))
+    const result = await runSteps(gate.nodes, inputs, {
+      leaderDeadline,
+      deletionRetryMs: 5_000, // An election takes 3 s, and the runner kills a canceled step after 10 s.
+      signal: controller.signal,
+      onStep: (step) => reporter.log.write(toLogEntry(toStepRow(step, gate, inputs))),
+    })
+    reporter.publish(describeResult(result, gate, context, timeline))
+    if (isProven(result)) {
+      reporter.setOutput('proven', true)
       process.exitCode = 0
     }
-  } else reportVerdict(gate, inputs)
+  } else reporter.publish(describeVerdict(gate, context, timeline))
 } catch (error) {
-  reportProblems(error as Error)
+  reporter.publishError(error)
 }

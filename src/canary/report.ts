@@ -1,75 +1,108 @@
 import type { Verdict } from '../model.ts'
-import { describeRetry } from '../report/report.ts'
-import { showResult } from '../report/summary.ts'
-import { quote, toTable } from '../report/text.ts'
-import { explainFailure } from './advice.ts'
-import type { Failure } from './failures.ts'
-import type { CanaryInputs } from './inputs.ts'
+import { describeMembership, describeScope } from '../report/cluster-messages.ts'
+import { summarize } from '../report/headline.ts'
+import { nameNodes } from '../report/names.ts'
+import { HOW_TO_RERUN, type Report, type Row, type Timeline } from '../report/report.ts'
+import { ICONS } from '../report/summary.ts'
+import { code, formatDuration, upperFirst } from '../report/text.ts'
+import { type CanaryContext, describeFailure, REMEDIATIONS } from './messages.ts'
+import {
+  type CanaryInputs,
+  type CanaryResult,
+  isProven,
+  type Step,
+  type StepName,
+} from './model.ts'
+import { createMessages } from './operations.ts'
 
-/** A step of the canary, and what came of it. */
-export interface Step {
-  /** Reads well after "Could not", such as "create the queue". */
-  name: string
-  /** What it showed, or what went wrong, in Markdown. */
-  result: string
-  /** Why it failed. Missing if it succeeded. */
-  failure?: Failure
+/** Each reads well after "Could not". */
+const STEP_TITLES: Record<StepName, string> = {
+  cleanup: 'clean up after earlier runs',
+  create: 'create the queue',
+  find: 'find the queue on every node',
+  send: 'send messages',
+  receive: 'receive messages',
+  delete: 'delete the queue',
+  finish: 'finish',
 }
 
-/** All that came of a run. */
-export interface Outcome {
-  steps: Step[]
-  /** What is known of the canary's queue at the end. */
-  queueIs: 'not created' | 'deleted' | 'perhaps there'
+/** The first row: the gate that precedes the steps. */
+export const toGateRow = (gate: Verdict, { capability }: CanaryInputs): Row => ({
+  tone: 'success',
+  cells: ['Check the nodes', 'Passed', summarize(gate, capability)],
+})
+
+/** A step's row in the table. */
+export function toStepRow({ name, failure }: Step, gate: Verdict, inputs: CanaryInputs): Row {
+  const title = upperFirst(STEP_TITLES[name])
+  if (failure)
+    return { tone: 'failure', cells: [title, 'Failed', describeFailure(failure, inputs)] }
+
+  const queue = code(inputs.queue)
+  const messageCount = createMessages(inputs.partitions).length
+  const details: Record<StepName, string> = {
+    cleanup: `The cluster does not list ${queue}`,
+    create: `${queue} with ${inputs.partitions} partitions, through ${nameNodes(gate.nodes.slice(0, 1))}`,
+    find: nameNodes(gate.nodes),
+    send: `${messageCount} messages, each sent twice, rotating through the nodes`,
+    receive: `${messageCount} messages, each exactly once and in group order`,
+    delete: `The cluster does not list ${queue}`,
+    finish: '',
+  }
+  return { tone: 'success', cells: [title, 'Passed', details[name]] }
 }
 
-/** The cluster is proven if no step failed. */
-export const isProven = ({ steps }: Outcome): boolean => steps.every(({ failure }) => !failure)
+/** A row as a line of the log. */
+export const toLogEntry = ({ tone, cells: [title, , detail] }: Row): string =>
+  `${ICONS[tone]} ${title}: ${detail}`
 
-/** What people read of a step in the log and in the table. */
-export const toRow = ({ name, result, failure }: Step): [string, string] => [
-  `${failure ? '❌' : '✅'} ${name.charAt(0).toUpperCase()}${name.slice(1)}`,
-  result,
-]
+/** Builds the report of a run that got past the gate. */
+export function describeResult(
+  result: CanaryResult,
+  gate: Verdict,
+  context: CanaryContext,
+  timeline?: Timeline,
+): Report {
+  const { inputs } = context
+  const rows = [
+    toGateRow(gate, inputs),
+    ...result.steps.map((step) => toStepRow(step, gate, inputs)),
+  ]
+  const evidence: Partial<Report> = {
+    table: { header: ['Step', 'Status', 'Detail'], rows, failingRows: [], isLogged: true },
+    inputWarnings: inputs.warnings,
+    timeline,
+    circumstances: [`timeout ${formatDuration(inputs.timeoutMs)}`, describeMembership(gate)],
+  }
+  if (isProven(result)) {
+    const condition = `If the nodes use \`--sqsFifoPartitionMap\`, this holds for your own queues only if the map is the same on every node and puts them on the same Raft groups as ${code(inputs.queue)}.`
+    return {
+      ...evidence,
+      tone: 'success',
+      headline: 'Passed: this cluster serves partitioned FIFO queues',
+      note: `${describeScope(gate, context)} ${condition}`.trim(),
+      advice: [],
+    }
+  }
 
-/** Shows people whether the cluster is proven, and on what that rests, or else what to do. */
-export function reportOutcome(outcome: Outcome, gate: Verdict, inputs: CanaryInputs): void {
-  const table = toTable(['Step', 'Result'], outcome.steps.map(toRow))
-  if (isProven(outcome)) {
-    const headline = 'Proven: this cluster serves partitioned FIFO queues'
-    showResult({ mark: '✅', headline, note: describeConditions(gate, inputs), table })
-  } else {
-    const headline = 'Not proven: this cluster may not serve partitioned FIFO queues'
-    showResult({ mark: '❌', headline, advice: advise(outcome, inputs), table })
+  // Only the first failure gets advice. A deletion that also fails usually has the same cause.
+  const [first] = result.steps.flatMap(({ name, failure }) =>
+    failure ? { title: STEP_TITLES[name], failure } : [],
+  )
+  return {
+    ...evidence,
+    tone: 'failure',
+    headline: `Failed: the canary could not ${first?.title}`,
+    advice: first
+      ? [`${describeFailure(first.failure, inputs)}. ${REMEDIATIONS[first.failure.code](context)}`]
+      : [],
+    closing: `${describeLeftovers(result, inputs)} ${HOW_TO_RERUN}`,
   }
 }
 
-/** Says what has to be true for the queues of the user to work, too. */
-function describeConditions({ discovery }: Verdict, { queue }: CanaryInputs): string {
-  const sameMap = `If your nodes have the \`--sqsFifoPartitionMap\` flag, this holds for your own queues as long as the flag is the same on every node, and puts them on the same Raft groups as ${quote(queue)}.`
-  const wholeList =
-    'Only the nodes in `peers` were asked: make sure that it lists the whole cluster.'
-  return discovery !== 'members' ? `${sameMap} ${wholeList}` : sameMap
-}
-
-/** Says what to do about the first step that failed, and what is left in the cluster. */
-function advise({ steps, queueIs }: Outcome, inputs: CanaryInputs): string {
-  const rest = describeRest(queueIs, inputs.queue)
-  // If the deletion fails as well, it probably has the same cause. Otherwise, the next run says more.
-  const failed = steps.find(({ failure }) => failure)
-  if (!failed?.failure) return rest
-  const explanation = explainFailure(failed.name, failed.failure, inputs)
-  return `${explanation}\n\n${rest} ${describeRetry()}`.trim()
-}
-
-/** Says whether anything is left in the cluster. */
-export function describeRest(queueIs: Outcome['queueIs'], queue: string): string {
-  switch (queueIs) {
-    case 'not created':
-      return 'The canary has not created a queue.'
-    case 'deleted':
-      return 'The canary has left no queue behind.'
-    case 'perhaps there':
-      return `The canary may have left its queue ${quote(queue)} behind. The next run deletes it first.`
-  }
-}
+const describeLeftovers = (result: CanaryResult, { queue }: CanaryInputs): string =>
+  ({
+    'not-created': 'The canary did not create a queue.',
+    deleted: 'The canary left no queue behind.',
+    'may-remain': `The canary may have left ${code(queue)} behind. The next run deletes it.`,
+  })[result.queue]

@@ -1,53 +1,142 @@
-import { readFileSync } from 'node:fs'
-import { Command } from 'commander'
-import { parse } from 'yaml'
-import type { Inputs } from '../model.ts'
-import { readInputs } from './inputs.ts'
-import { InputReader } from './reader.ts'
+import { isDebug } from '@actions/core'
+import { Command, CommanderError, Option } from 'commander'
+import { InputError, type Inputs, type Invocation, VERSION } from '../model.ts'
+import { DEFAULTS, readInputs } from './inputs.ts'
+import { InputReader, quote } from './reader.ts'
 
-/** Takes the inputs from the command line. Ends the process after --help and after a mistake. */
-export function readArguments(): Inputs {
-  const action = parse(readFileSync(new URL('../../action.yml', import.meta.url), 'utf8'))
-  const { peers, ...options } = action.inputs
-  const command = new Command('htfifo-gate')
-    .description(action.description)
-    .argument('<peers...>', peers.description)
-    // 0 after --help, otherwise 2.
-    .exitOverride(({ exitCode }) => process.exit(exitCode && 2))
+/** One option for each input in `action.yml`, except the credentials. */
+const OPTIONS: Record<string, [argument: string, description: string]> = {
+  peers: ['nodes', 'the nodes, as an option'],
+  timeout: ['duration', 'timeout per node'],
+  wait: ['duration', 'keep polling until the gate passes, up to this long'],
+  queues: [
+    'names',
+    'partitioned queues that the release creates; once all exist, a node that is down is only a warning',
+  ],
+  region: ['region', 'region for signing the queue lookup'],
+  'default-port': ['port', 'SQS port of nodes listed without one'],
+  'raft-port': [
+    'ports',
+    'require every node to report its members on these ports, or "none" to skip discovery',
+  ],
+  capability: ['name', 'capability that every node must advertise'],
+}
 
-  // An older Node.js would fail later, with words that nobody understands.
-  if (isOlder(process.versions.node, OLDEST_NODE))
-    command.error(
-      `htfifo-gate needs Node.js ${OLDEST_NODE} or newer, but this is ${process.version}`,
-    )
+/** Credentials come from the environment, because other users can read a process's arguments. */
+const VARIABLES: Record<string, string> = {
+  'access-key-id': 'HTFIFO_ACCESS_KEY_ID',
+  'secret-access-key': 'HTFIFO_SECRET_ACCESS_KEY',
+}
 
-  for (const name in options)
-    command.option(`--${name} <value>`, options[name].description, options[name].default)
-  command.parse()
-  const texts = new Map<string, string>()
-  for (const option of command.options)
-    texts.set(option.name(), command.getOptionValue(option.attributeName()))
-  try {
-    return readInputs(
-      new InputReader((name) =>
-        name === 'peers' ? joinNodes(command.args) : (texts.get(name) ?? ''),
-      ),
-    )
-  } catch (error) {
-    return command.error((error as Error).message)
+const EPILOG = `
+Example:
+  htfifo-gate kv01 kv02 kv03 --wait 5m
+
+Environment:
+  ${Object.values(VARIABLES).join(', ')}  credentials for the queue lookup
+
+Exit codes: 0 passed, 1 failed, 2 invalid options`
+
+/** Parses the command line, and exits after `--help` or `--version`. Errors wait for `readInputs`. */
+export function parseCommandLine(argv: string[]): Invocation & { readInputs: () => Inputs } {
+  const command = defineCommand()
+  const usageError = parse(command, argv)
+  const { json = false, verbose = isDebug() } = command.opts()
+  return {
+    isCli: true,
+    isJson: json,
+    isVerbose: verbose,
+    readInputs() {
+      const error = checkNodeVersion() ?? usageError
+      if (error) throw new InputError([error])
+      return readInputs(createReader(command, argv))
+    },
   }
 }
 
-const OLDEST_NODE = '20.18.1'
+function defineCommand(): Command {
+  const command = new Command('htfifo-gate')
+    .description('Fails unless every elastickv node advertises htfifo on /sqs_health.')
+    .argument('[nodes...]', 'every node of the cluster: host, host:port or URL')
+  const defaults: Record<string, string> = DEFAULTS
+  for (const [name, [argument, description]] of Object.entries(OPTIONS)) {
+    const suffix = defaults[name] ? ` (default: ${defaults[name]})` : ''
+    command.option(`--${name} <${argument}>`, description + suffix, collect)
+  }
+  // Declared only to be rejected. Otherwise, the secret would be parsed as a node.
+  for (const name in VARIABLES)
+    command.addOption(new Option(`--${name} <value>`).argParser(collect).hideHelp())
+  return command
+    .option('--json', 'print the result as JSON, and progress on stderr')
+    .option('--verbose', 'log every request on stderr')
+    .version(VERSION, '--version', 'print the version')
+    .helpOption('-h, --help', 'print this help')
+    .addHelpText('after', EPILOG)
+    .configureOutput({ outputError: () => undefined })
+    .exitOverride()
+}
 
-/** Compares versions such as 18.20.4 and 20.18.1. */
-const isOlder = (version: string, other: string): boolean =>
-  version.localeCompare(other, 'en', { numeric: true }) < 0
+const collect = (value: string, previous: string[] = []): string[] => [...previous, value]
 
-/** Joins arguments such as `kv01,kv02` and `kv03` to one list. */
-function joinNodes(args: string[]): string {
-  // In `kv01 "$KV02" kv03`, for example.
-  if (args.some((arg) => !arg.trim()))
-    throw new Error('found an empty argument, expected a node. Is a variable not set?')
-  return args.join(' ')
+/** Returns the usage error, if there is one. */
+function parse(command: Command, argv: string[]): string | undefined {
+  try {
+    command.parse(argv, { from: 'user' })
+    return undefined
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error
+    if (error.exitCode === 0) process.exit(0)
+    // The value of a misspelled --option=value may be a secret.
+    return error.message
+      .replace(/^error: /, '')
+      .replace(/=.*'/s, "'")
+      .replaceAll('\n', ' ')
+  }
+}
+
+function createReader(command: Command, argv: string[]): InputReader {
+  const optionValues = (name: string): string[] =>
+    command.getOptionValue(new Option(`--${name}`).attributeName()) ?? []
+  const reader = new InputReader({
+    labelOf: (name) => VARIABLES[name] ?? (name === 'peers' ? name : `--${name}`),
+    valuesOf(name) {
+      const variable = VARIABLES[name]
+      if (variable) return [process.env[variable] ?? '']
+      return name === 'peers'
+        ? joinPeers(command.args, optionValues(name), argv)
+        : optionValues(name)
+    },
+  })
+
+  for (const name in VARIABLES)
+    if (optionValues(name).length > 0)
+      reader.reject(name, `set this environment variable instead of passing --${name}`)
+  for (const argument of command.args) {
+    const queue = /(?:^|[\s,;/])([\w-]+\.fifo)(?:$|[\s,;])/.exec(argument)?.[1]
+    if (queue)
+      reader.reject(
+        'peers',
+        `${quote(queue)} looks like a queue. Separate queues with commas, as in --queues a.fifo,b.fifo`,
+      )
+  }
+  return reader
+}
+
+/** The positional arguments form one list, because the shell splits `kv01, kv02` into two. */
+function joinPeers(args: string[], lists: string[], argv: string[]): string[] {
+  if (args.length === 0) return lists
+  // Empty quotes keep an empty argument visible, as in: kv01 "$KV02" kv03
+  const positional = args.map((argument) => argument.trim() || '""').join(' ')
+  const isOptionFirst =
+    argv.findIndex((word) => word.startsWith('--peers')) < argv.indexOf(args[0] ?? '')
+  return isOptionFirst ? [...lists, positional] : [positional, ...lists]
+}
+
+/** An older Node.js would fail later with a confusing error. */
+function checkNodeVersion(): string | undefined {
+  const [major = 0, minor = 0, patch = 0] = process.versions.node.split('.').map(Number)
+  const isSupported = (major - 20 || minor - 18 || patch - 1) >= 0
+  return isSupported
+    ? undefined
+    : `htfifo-gate needs Node.js 20.18.1 or newer, but this is ${process.version}`
 }

@@ -1,65 +1,63 @@
-import type { Inputs } from '../model.ts'
-import { splitList } from './list.ts'
+import type { Credentials, Inputs } from '../model.ts'
+import { parseDuration, parseTimeout } from './duration.ts'
 import { parsePeers } from './peers.ts'
-import { expectMatch, InputReader } from './reader.ts'
+import { DEFAULT_RAFT, parsePort, parseRaftPorts } from './ports.ts'
+import { parseQueues } from './queues.ts'
+import { expectMatch, type InputReader } from './reader.ts'
 
-/** Reads the inputs of the gate. Throws an InputError if one is wrong. */
-export function readInputs(reader = new InputReader()): Inputs {
+/** The inputs that have a default. A test keeps `action.yml` in sync. */
+export const DEFAULTS = {
+  timeout: '3s',
+  wait: '0s',
+  region: 'us-east-1',
+  'default-port': '9324',
+  capability: 'htfifo',
+}
+
+/** Reads the gate's inputs. Throws one `InputError` for all that are invalid. */
+export function readInputs(reader: InputReader): Inputs {
   const inputs = {
-    ...readClusterInputs(reader),
-    queues: reader.readOptional('queues', '', parseQueues),
+    ...readSharedInputs(reader),
+    queues: reader.readAll('queues', [], parseQueues),
+    credentials: readCredentials(reader),
   }
-  reader.throwProblems()
+  reader.throwErrors()
   return inputs
 }
 
-/** Reads the inputs that gate and canary share. Throws nothing, because the canary has others to read. */
-export function readClusterInputs(reader: InputReader): Omit<Inputs, 'queues'> {
-  const defaultPort = reader.readOptional('default-port', '9324', parsePort)
+/** Reads the inputs that the gate and the canary share, leaving any errors in the reader. */
+export function readSharedInputs(reader: InputReader): Omit<Inputs, 'queues' | 'credentials'> {
+  const read = <T>(name: keyof typeof DEFAULTS, parse: (text: string) => T) =>
+    reader.read(name, DEFAULTS[name], parse)
+  const defaultPort = read('default-port', parsePort)
   return {
-    peers: reader.read('peers', (text) => parsePeers(text, defaultPort)) ?? [],
+    peers: reader.readAll('peers', [], (lists, warn) => parsePeers(lists, defaultPort, warn)),
     defaultPort,
-    raft: reader.readOptional('raft-port', '', parseRaftPort),
-    capability: reader.readOptional('capability', 'htfifo', parseWord),
-    timeoutMs: reader.readOptional('timeout', '3s', parseTimeout),
-    waitMs: reader.readOptional('wait', '0s', parseDuration),
+    raft: reader.readAll('raft-port', DEFAULT_RAFT, parseRaftPorts),
+    capability: read('capability', parseWord),
+    timeoutMs: read('timeout', parseTimeout),
+    waitMs: read('wait', parseDuration),
+    region: read('region', parseWord),
+    warnings: reader.warnings,
   }
 }
 
-export const parseWord = (text: string): string => expectMatch(text, /^[\w.-]+$/, 'one word')
+const parseWord = (text: string): string => expectMatch(text, /^[\w.-]+$/, 'a single word')
 
-/** Reads the name of a partitioned queue. Like that of each FIFO queue, it ends in `.fifo`. */
-export const parseQueue = (text: string): string =>
-  expectMatch(text, /^[\w-]+\.fifo$/, 'the name of a FIFO queue, such as orders.fifo')
+/** No error here quotes a value: the two may have been swapped. */
+function readCredentials(reader: InputReader): Credentials | undefined {
+  const [id, secret] = ['access-key-id', 'secret-access-key']
+  const accessKeyId = reader.read(id, '', String)
+  const secretAccessKey = reader.read(secret, '', String)
+  if (!accessKeyId && !secretAccessKey) return undefined
 
-function parseQueues(text: string): string[] {
-  if (!text) return []
-  const queues = splitList(text, 'a queue').map(parseQueue)
-  const twice = queues.find((name, index) => queues.indexOf(name) < index)
-  if (twice) throw new Error(`found ${twice} twice, expected each queue once`)
-  return queues
+  const [missing, given] = accessKeyId ? [secret, id] : [id, secret]
+  if (!accessKeyId || !secretAccessKey)
+    reader.reject(
+      missing,
+      `empty, but ${reader.source.labelOf(given)} is set. Set both or neither. Is a secret unset?`,
+    )
+  else if (/[^!-~]/.test(accessKeyId))
+    reader.reject(id, 'found whitespace or a non-ASCII character, expected an access key ID')
+  return { accessKeyId, secretAccessKey }
 }
-
-function parsePort(text: string, alternative = ''): number {
-  const port = Number(text)
-  if (Number.isInteger(port) && port > 0 && port < 65_536) return port
-  throw new Error(`found "${text}", expected a port from 1 to 65535${alternative}`)
-}
-
-function parseRaftPort(text: string): Inputs['raft'] {
-  if (!text) return { mode: 'best-effort', ports: [50_051] }
-  if (text === 'none') return { mode: 'off', ports: [] }
-  const ports = text.split(',').map((port) => parsePort(port, ', or none'))
-  return { mode: 'strict', ports }
-}
-
-const TIME = 'a time such as 500ms, 3s or 10m'
-
-function parseDuration(text: string): number {
-  expectMatch(text, /^\d{1,6}(ms|s|m)$/, TIME)
-  const unitMs = text.endsWith('ms') ? 1 : text.endsWith('s') ? 1_000 : 60_000
-  return Math.min(Number.parseInt(text, 10) * unitMs, 2 ** 31 - 1) // No timer takes more.
-}
-
-/** A timeout of 0 would always be over. */
-const parseTimeout = (text: string): number => parseDuration(expectMatch(text, /[1-9]/, TIME))

@@ -1,41 +1,66 @@
-import { getInput } from '@actions/core'
+import { InputError } from '../model.ts'
 
-/** Tells the user what is wrong with the inputs, in a line for each. */
-export class InputError extends Error {}
+/** Where inputs come from: the runner or the command line. */
+export interface InputSource {
+  /** Every value given for an input. Only a repeated CLI option has more than one. */
+  valuesOf(name: string): string[]
+  /** What the user calls the input. */
+  labelOf(name: string): string
+}
 
-/** Reads inputs, and collects what is wrong with them, so that the user learns all of it at once. */
+/** Receives a remark about a value that is valid but suspicious. */
+export type Warn = (message: string) => void
+
+/** Thrown by a parser. The message says what is wrong, without naming the input. */
+export class InvalidValue extends Error {}
+
+/** Parses inputs and collects their errors, so that the user sees all of them at once. */
 export class InputReader {
-  problems: string[] = []
-  textOf: (name: string) => string
+  readonly source: InputSource
+  readonly errors: string[] = []
+  readonly warnings: string[] = []
 
-  /** By default, the inputs are those that GitHub's runner gives to an action. */
-  constructor(textOf: (name: string) => string = getInput) {
-    this.textOf = textOf
+  constructor(source: InputSource) {
+    this.source = source
   }
 
-  /** Reads an input. Returns nothing if it is wrong. */
-  read<T>(name: string, parse: (text: string) => T): T | undefined {
+  /** Parses all values of a list input. After an error, returns a placeholder. */
+  readAll<T>(name: string, placeholder: T, parse: (values: string[], warn: Warn) => T): T {
+    const label = this.source.labelOf(name)
+    const values = this.source.valuesOf(name).map((value) => value.trim())
     try {
-      return parse(this.textOf(name).trim())
+      return parse(values, (message) => this.warnings.push(`${label}: ${message}`))
     } catch (error) {
-      this.problems.push(`${name}: ${(error as Error).message}`)
-      return
+      if (!(error instanceof InvalidValue)) throw error
+      this.reject(name, error.message)
+      return placeholder
     }
   }
 
-  /** Reads an input that has a default. That counts if the input is empty, or wrong. */
-  readOptional<T>(name: string, byDefault: string, parse: (text: string) => T): T {
-    return this.read(name, (text) => parse(text || byDefault)) ?? parse(byDefault)
+  /** Parses the last value of an input. An empty value means the default. */
+  read<T>(name: string, defaultValue: string, parse: (text: string) => T): T {
+    return this.readAll(name, parse(defaultValue), (values) => parse(values.at(-1) || defaultValue))
   }
 
-  /** Throws an InputError if an input was wrong. */
-  throwProblems(): void {
-    if (this.problems.length > 0) throw new InputError(this.problems.join('\n'))
+  /** Records an error about an input. */
+  reject(name: string, message: string): void {
+    this.errors.push(`${this.source.labelOf(name)}: ${message}`)
+  }
+
+  /** Throws an `InputError` if any input was invalid. */
+  throwErrors(): void {
+    if (this.errors.length > 0) throw new InputError(this.errors)
   }
 }
 
-/** Returns a text if it has the expected form. */
+/** Quotes a value for an error message: truncated, and with invisible characters spelled out. */
+export function quote(value: string): string {
+  const text = value.length > 100 ? `${value.slice(0, 99)}…` : value
+  return `"${text.replace(/\p{C}/gu, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)}"`
+}
+
+/** Returns the text if it matches the pattern. */
 export function expectMatch(text: string, pattern: RegExp, expected: string): string {
   if (pattern.test(text)) return text
-  throw new Error(`found "${text}", expected ${expected}`)
+  throw new InvalidValue(`found ${quote(text)}, expected ${expected}`)
 }

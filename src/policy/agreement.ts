@@ -1,20 +1,21 @@
-import type { Failure, ProbeResult, RaftMode } from '../model.ts'
+import { type Failure, isReady, type Observation, type RaftMode } from '../model.ts'
 import { type Cluster, hostOf } from './identity.ts'
 
 /**
- * Returns a check that a ready node belongs to the same cluster as the others. In strict mode, it
- * must report every member. Otherwise, it only must not have been rebuilt as a single-node cluster.
+ * Returns a check that a node belongs to the same cluster as the others. In strict mode, it must
+ * report every member. Otherwise, it fails only if it was rebuilt as a single-node cluster.
  */
 export function createAgreementCheck(
-  probed: ProbeResult[],
+  probed: Observation[],
   cluster: Cluster,
   mode: RaftMode,
-): (node: ProbeResult) => Failure | undefined {
+): (node: Observation) => Failure | undefined {
   const claimedHosts = findHostsClaimedByOthers(probed, cluster)
 
   return (node) => {
-    const { members, failure } = node.membership
-    if (members.length === 0) return mode === 'strict' ? failure : undefined
+    const members = mode === 'strict' ? node.membership.members : node.latestMembers
+    if (members.length === 0)
+      return mode === 'strict' && isReady(node) ? node.membership.failure : undefined
 
     const host = hostOf(node)
     const disagrees =
@@ -26,10 +27,10 @@ export function createAgreementCheck(
 }
 
 /** Compares hosts rather than Raft IDs, because two clusters in one list can share IDs. */
-function findHostsClaimedByOthers(probed: ProbeResult[], cluster: Cluster): Set<string> {
+function findHostsClaimedByOthers(probed: Observation[], cluster: Cluster): Set<string> {
   const claimed = new Set<string>()
   for (const node of probed) {
-    const hosts = new Set(node.membership.members.map(cluster.resolve))
+    const hosts = new Set(node.latestMembers.map(cluster.resolve))
     // A removed node that is still running reports the members without itself. Ignore its list.
     const isMember = hosts.delete(hostOf(node))
     if (isMember) for (const host of hosts) claimed.add(host)

@@ -45,7 +45,7 @@ function findUnmatchedMembers(nodes: ProbeResult[], { members, hostsById }: Clus
   const candidates = [...hostsById].toSorted(([, a], [, b]) => a.size - b.size)
   const unmatched = new Set<string>()
   for (const [id, hosts] of candidates) {
-    const host = [...freeNodes.keys()].find((host) => hosts.has(host) && freeNodes.get(host))
+    const host = [...hosts].find((host) => freeNodes.get(host))
     if (host === undefined) unmatched.add(id)
     else adjust(host, -1)
   }

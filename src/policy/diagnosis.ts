@@ -1,27 +1,32 @@
-import { type Failure, isBehindReverseProxy, type ProbeResult } from '../model.ts'
+import { type Failure, isBehindReverseProxy, isReady, type Observation } from '../model.ts'
+import { kindOf } from './failures.ts'
 import { type Cluster, hostOf, isLoopback } from './identity.ts'
 
 const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout'])
 
 /** Returns a function that makes a health failure more specific, given the rest of the cluster. */
 export function createDiagnosis(
-  required: ProbeResult[],
+  required: Observation[],
   cluster: Cluster,
-): (node: ProbeResult, failure: Failure) => Failure {
+): (node: Observation, failure: Failure) => Failure {
   const { members, hosts } = cluster
   const isStandalone = required.length === 1 && members.length < 2
   const haveAllRefused =
     required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused')
   const doPeersMatchMembers = required.some((node) => node.isListed && hosts.has(hostOf(node)))
+  const answered = required.filter(
+    (node) => isReady(node) || kindOf(node.health.failure) === 'not-ready',
+  )
+  const workingProxies = new Set(answered.map(({ proxy }) => proxy).filter(Boolean))
 
   // A reverse proxy or an unresolved name could still lead to a member.
-  const isNotAMember = (node: ProbeResult) =>
+  const isNotAMember = (node: Observation) =>
     doPeersMatchMembers &&
     node.resolvedAddress !== undefined &&
     !isBehindReverseProxy(node) &&
     !hosts.has(node.resolvedAddress)
 
-  return (node, failure) => {
+  const refine = (node: Observation, failure: Failure): Failure => {
     const { code } = failure
     // A labeled loopback address, as in `kv03=127.0.0.1:9003`, suggests an SSH tunnel.
     const isTunnel = node.name !== '' && isLoopback(node)
@@ -32,8 +37,17 @@ export function createDiagnosis(
     if (code === 'refused' && node.membership.members.length > 0) return { code: 'sqs-port-closed' }
     if (code === 'refused' && isTunnel) return { code: 'tunnel-refused' }
     if (code === 'reset' && isTunnel) return { code: 'tunnel-reset' }
+    if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
+      return { ...failure, code: 'down-behind-proxy' }
     if (NO_RESPONSE.has(code) && isNotAMember(node))
       return { code: 'not-a-member', members, cause: failure }
     return haveAllRefused ? { code: 'all-refused' } : failure
+  }
+
+  return (node, failure) => {
+    const refined = refine(node, failure)
+    // A node that was too old a moment ago may restart with the same binary.
+    const wasNotReady = node.earlierFailure && kindOf(refined) === 'outage'
+    return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined
   }
 }

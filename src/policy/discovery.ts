@@ -1,22 +1,59 @@
-import { type ClusterNode, type Inputs, isBehindReverseProxy, type Member } from '../model.ts'
+import {
+  type ClusterFailureCode,
+  type ClusterNode,
+  type Failure,
+  type Inputs,
+  isBehindReverseProxy,
+  MAX_NODES,
+  type Observation,
+} from '../model.ts'
+import { type Cluster, mergeMembers } from './identity.ts'
 
-/** Returns a node to probe for each member host that has not been probed directly. */
-export function findUnprobedNodes(
-  probed: ClusterNode[],
-  members: Member[],
-  inputs: Inputs,
-): ClusterNode[] {
-  // A reverse proxy may forward to a different node than the member on its own host.
-  const direct = probed.filter((node) => !isBehindReverseProxy(node))
-  const hosts = new Set(members.map(({ host }) => host))
-  for (const { url } of direct) hosts.delete(url.hostname)
-
+/** Returns the next wave to probe: one node for each member host that has not been probed yet. */
+export function planNextWave(probed: Observation[], inputs: Inputs): ClusterNode[] {
+  const cluster = mergeMembers(probed)
+  const hosts = findUnprobedHosts(probed, cluster)
+  if (exceedsNodeLimit(probed, cluster, hosts)) return []
   const port = inferSqsPort(inputs)
-  return [...hosts].flatMap((host) => {
-    // A host that is invalid in a URL can't be probed. The coverage check reports its member.
-    const url = URL.parse(`http://${host}:${port}`)
-    return url ? [{ name: '', url, isListed: false }] : []
-  })
+  return [...hosts].map((host) => ({
+    name: '',
+    url: new URL(`http://${host}:${port}`),
+    isListed: false,
+  }))
+}
+
+/** Returns a failure if discovery stopped at the limit on nodes or on waves. */
+export function checkLimits(
+  probed: Observation[],
+  required: Observation[],
+  cluster: Cluster,
+): Failure<ClusterFailureCode> | undefined {
+  const hosts = findUnprobedHosts(probed, cluster)
+  if (required.length > MAX_NODES || exceedsNodeLimit(probed, cluster, hosts))
+    return { code: 'too-many-nodes' }
+  const members = cluster.members.filter(({ host }) => hosts.has(host))
+  return members.length > 0 ? { code: 'discovery-incomplete', members } : undefined
+}
+
+function findUnprobedHosts(probed: Observation[], { members }: Cluster): Set<string> {
+  // A host that is invalid in a URL can't be probed. The coverage check reports its member.
+  const hosts = new Set(
+    members
+      .map(({ host }) => host)
+      .filter((host) => URL.parse(`http://${host}`)?.hostname === host),
+  )
+  // A reverse proxy may forward to a different node than the member on its own host.
+  for (const node of probed) if (!isBehindReverseProxy(node)) hosts.delete(node.url.hostname)
+  return hosts
+}
+
+/** Doesn't add listed and discovered nodes, because they may be the same under different names. */
+function exceedsNodeLimit(probed: Observation[], cluster: Cluster, unprobed: Set<string>): boolean {
+  const discoveredCount = probed.filter(({ isListed }) => !isListed).length + unprobed.size
+  return (
+    Math.max(cluster.hostsById.size, discoveredCount) > MAX_NODES ||
+    probed.some(({ membership }) => membership.isOversized)
+  )
 }
 
 /** The port that all listed nodes share, or else `default-port`. */

@@ -1,4 +1,4 @@
-import { isBehindReverseProxy, type Member, type ProbeResult } from '../model.ts'
+import { isBehindReverseProxy, type Member, type Observation, type ProbeResult } from '../model.ts'
 
 /** Identifies a node's host. All names that resolve to the same address get the same value. */
 export const hostOf = ({ resolvedAddress, url }: ProbeResult): string =>
@@ -29,15 +29,13 @@ export interface Cluster {
   resolve: (member: Member) => string
 }
 
-/** Merges member lists in linear time, keeping the order in which IDs first appear. */
-export function mergeMembers(lists: Member[][]): Member[] {
-  const hostsById = new Map<string, Set<string>>()
-  for (const list of lists) for (const { id, host } of list) addTo(hostsById, id, host)
-  return [...hostsById].flatMap(([id, hosts]) => [...hosts].map((host) => ({ id, host })))
-}
+/** Merges the latest member lists of a poll's nodes, in linear time. */
+export function mergeMembers(probed: Observation[]): Cluster {
+  const namesById = new Map<string, Set<string>>()
+  for (const node of probed)
+    for (const { id, host } of node.latestMembers) addTo(namesById, id, host)
+  const members = [...namesById].flatMap(([id, names]) => [...names].map((host) => ({ id, host })))
 
-/** Matches members to hosts, using the DNS results of the probes. */
-export function locateMembers(members: Member[], probed: ProbeResult[]): Cluster {
   const hostsByName = new Map(probed.map((node) => [node.url.hostname, hostOf(node)]))
   const resolve = ({ host }: Member) => hostsByName.get(host) ?? host
   const hostsById = new Map<string, Set<string>>()

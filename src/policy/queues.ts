@@ -1,10 +1,35 @@
-import type { Queue, QueueState } from '../model.ts'
+import { type Evaluation, isReady, type Queue, type QueueState } from '../model.ts'
 
-/** Nodes of one cluster agree, but `peers` may mix two, so a definite "no" outranks a "yes". */
-const PRECEDENCE: QueueState[] = ['missing', 'not partitioned', 'partitioned', 'forbidden']
+/** Lower wins. Nodes of one cluster agree, but `peers` may mix two, so a "no" outranks a "yes". */
+const PRECEDENCE: Record<QueueState, number> = {
+  missing: 0,
+  'not-partitioned': 1,
+  partitioned: 2,
+  unauthorized: 3,
+  unavailable: 4,
+  'unexpected-response': 5,
+  'no-response': 6,
+  'not-queried': 7,
+}
 
-/** Combines the nodes' answers about one queue. */
-export const mergeAnswers = (name: string, answers: QueueState[]): Queue => ({
-  name,
-  state: PRECEDENCE.find((state) => answers.includes(state)) ?? 'unknown',
-})
+/** Keeps the answer that takes precedence for each queue, in order of first appearance. */
+export function mergeAnswers(answers: Queue[]): Queue[] {
+  const best = new Map<string, Queue>()
+  for (const answer of answers) {
+    const other = best.get(answer.name)
+    if (!other || PRECEDENCE[answer.state] < PRECEDENCE[other.state]) best.set(answer.name, answer)
+  }
+  return [...best.values()]
+}
+
+/** Returns the queues to look up again, if a leader election is all that can be in the way. */
+export function findRetryable(queues: Queue[], evaluation: Evaluation): string[] {
+  const unconfirmed = queues.filter(({ state }) => state !== 'partitioned')
+  const canRecover =
+    unconfirmed.every(({ state }) => state === 'unavailable') && hasMajority(evaluation)
+  return canRecover ? unconfirmed.map(({ name }) => name) : []
+}
+
+/** Whether more than half of the nodes are ready, which an election needs. */
+export const hasMajority = ({ nodes }: Evaluation): boolean =>
+  nodes.filter(isReady).length > nodes.length / 2

@@ -1,10 +1,10 @@
-import { type Discovery, isReady, type ProbeResult, type RaftMode } from '../model.ts'
+import { type Discovery, isReady, type Observation, type RaftMode } from '../model.ts'
 import { kindOf } from './failures.ts'
 import { type Cluster, hostOf } from './identity.ts'
 
 /** Decides whether the reported members can be probed from the runner, or only counted. */
 export function classifyDiscovery(
-  probed: ProbeResult[],
+  probed: Observation[],
   cluster: Cluster,
   mode: RaftMode,
 ): Discovery {
@@ -21,7 +21,7 @@ export function classifyDiscovery(
  * covered is probably the same node under another address, so it is added only if it alone
  * reports not ready.
  */
-export function findRequiredNodes(probed: ProbeResult[], discovery: Discovery): ProbeResult[] {
+export function findRequiredNodes(probed: Observation[], discovery: Discovery): Observation[] {
   const required = probed.filter(({ isListed }) => isListed)
   if (discovery !== 'members') return required
 
@@ -37,9 +37,9 @@ export function findRequiredNodes(probed: ProbeResult[], discovery: Discovery): 
   return required
 }
 
-/** Whether elastickv itself reported that it is not ready. */
-export const reportsNotReady = ({ health }: ProbeResult): boolean =>
-  kindOf(health.failure) === 'not-ready'
+/** A node that reported not ready is presumed to stay so until it is seen ready. */
+const reportsNotReady = ({ health, earlierFailure }: Observation): boolean =>
+  kindOf(health.failure) === 'not-ready' || earlierFailure !== undefined
 
-const runsElastickv = (node: ProbeResult): boolean =>
-  isReady(node) || reportsNotReady(node) || node.membership.members.length > 0
+const runsElastickv = (node: Observation): boolean =>
+  isReady(node) || reportsNotReady(node) || node.latestMembers.length > 0

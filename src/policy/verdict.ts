@@ -1,9 +1,8 @@
 import {
   type Evaluation,
   isReady,
-  type Member,
+  type Observation,
   type PartitionedQueue,
-  type ProbeResult,
   type Queue,
   type RaftMode,
   type Verdict,
@@ -11,30 +10,34 @@ import {
 import { createAgreementCheck } from './agreement.ts'
 import { checkCoverage } from './coverage.ts'
 import { createDiagnosis } from './diagnosis.ts'
+import { checkLimits } from './discovery.ts'
 import { type FailureKind, kindOf } from './failures.ts'
-import { findRaftIds, locateMembers, mergeMembers } from './identity.ts'
+import { findRaftIds, mergeMembers } from './identity.ts'
 import { classifyDiscovery, findRequiredNodes } from './required-nodes.ts'
 
 /** Works out which nodes are required, and what is wrong with each of them or with the cluster. */
-export function evaluate(probed: ProbeResult[], members: Member[], mode: RaftMode): Evaluation {
-  const cluster = locateMembers(mergeMembers([members]), probed)
+export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {
+  const cluster = mergeMembers(probed)
   const discovery = classifyDiscovery(probed, cluster, mode)
   const required = findRequiredNodes(probed, discovery)
 
   const diagnose = createDiagnosis(required, cluster)
   const checkAgreement = createAgreementCheck(probed, cluster, mode)
+  const findFailure = (node: Observation) => {
+    const failure = node.health.failure && diagnose(node, node.health.failure)
+    // `queues` can excuse an outage, so an outage must not hide a membership failure.
+    return !failure || kindOf(failure) === 'outage' ? (checkAgreement(node) ?? failure) : failure
+  }
   const raftIds = findRaftIds(cluster.members)
   const nodes = required.map((node) => ({
     ...node,
     raftId: raftIds.get(node.url.hostname),
-    failure: node.health.failure ? diagnose(node, node.health.failure) : checkAgreement(node),
+    failure: findFailure(node),
   }))
 
-  const needsCoverage =
-    nodes.some(isReady) && nodes.every((node) => isReady(node) || kindOf(node.failure) === 'outage')
-  const clusterFailure = needsCoverage
-    ? checkCoverage(required, cluster, discovery, mode)
-    : undefined
+  const clusterFailure =
+    checkLimits(probed, required, cluster) ??
+    (nodes.some(isReady) ? checkCoverage(required, cluster, discovery, mode) : undefined)
   return { nodes, discovery, clusterFailure }
 }
 
@@ -55,6 +58,10 @@ export function hasOnlyOutages(evaluation: Evaluation): boolean {
   const kinds = failureKinds(evaluation)
   return kinds.length > 0 && kinds.every((kind) => kind === 'outage')
 }
+
+/** Whether polling again could turn a failed verdict into a pass. */
+export const isWorthRetrying = (verdict: Verdict): boolean =>
+  verdict.outcome === 'failed' && !failureKinds(verdict).includes('limit')
 
 const failureKinds = ({ nodes, clusterFailure }: Evaluation): FailureKind[] =>
   [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => kindOf(one) ?? [])

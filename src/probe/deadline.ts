@@ -1,27 +1,51 @@
-import { ProbeError } from './errors.ts'
+import type { Failure } from '../model.ts'
 
-/** How long something may take, and the signal that ends it after that. */
+let pausedMs = 0
+
+/** The probe clock, on which timeouts and latencies are measured. */
+export const now = (): number => performance.now() - pausedMs
+
+/** Pauses the probe clock while loading or initializing a module, so that no node is charged for it. */
+export function withClockPaused<T>(load: () => T): T {
+  const startedAt = performance.now()
+  const result = load()
+  pausedMs += performance.now() - startedAt
+  return result
+}
+
+/** Calls back after a delay on the probe clock. Returns a function that cancels the timer. */
+export function startTimer(delayMs: number, callback: () => void): () => void {
+  const endsAt = now() + delayMs
+  const check = () => {
+    if (now() >= endsAt) callback()
+    else timer = setTimeout(check, endsAt - now())
+  }
+  let timer = setTimeout(check, delayMs)
+  return () => clearTimeout(timer)
+}
+
+/** A timeout, and the signal that aborts when it expires. */
 export interface Deadline {
   timeoutMs: number
   signal: AbortSignal
 }
 
-/** Begins a time limit now. */
-export function startDeadline(timeoutMs: number): Deadline {
-  const end = new AbortController()
-  setTimeout(() => end.abort(), timeoutMs).unref()
-  return { timeoutMs, signal: end.signal }
+/** Runs work with a deadline that starts now. The work must end when the signal aborts. */
+export async function withDeadline<T>(
+  timeoutMs: number,
+  work: (deadline: Deadline) => Promise<T>,
+): Promise<T> {
+  const controller = new AbortController()
+  const cancel = startTimer(timeoutMs, () => controller.abort())
+  try {
+    return await work({ timeoutMs, signal: controller.signal })
+  } finally {
+    cancel()
+  }
 }
 
-/** Says what did not happen before the time was over. */
-export const toTimeoutError = (isConnected: boolean, timeoutMs: number): ProbeError =>
-  isConnected
-    ? new ProbeError({ code: 'response-timeout', evidence: formatDuration(timeoutMs) })
-    : new ProbeError({
-        code: 'connect-failed',
-        evidence: `no connection within ${formatDuration(timeoutMs)}`,
-      })
-
-/** Writes a time as people do: `3s` or `500ms`. */
-export const formatDuration = (ms: number): string =>
-  ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`
+/** Tells a connect timeout from a response timeout. */
+export const toTimeoutFailure = (hasConnected: boolean, timeoutMs: number): Failure => ({
+  code: hasConnected ? 'response-timeout' : 'connect-failed',
+  timeoutMs,
+})

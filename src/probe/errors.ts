@@ -13,7 +13,7 @@ export class ProbeError extends Error {
 /** Matched against an error's code and message. The first match wins. */
 const PATTERNS: [RegExp, NodeFailureCode][] = [
   [/ECONNREFUSED/, 'refused'],
-  [/ECONNRESET|EPIPE/, 'reset'],
+  [/ECONNRESET|EPIPE|UND_ERR_SOCKET/, 'reset'],
   [/EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'connect-failed'],
   [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
   [/wrong.version/i, 'expects-http'],

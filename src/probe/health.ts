@@ -1,75 +1,78 @@
 import type { ClusterNode, Failure, Health, HealthStatus, NodeFailureCode } from '../model.ts'
-import type { Deadline } from './deadline.ts'
-import { classifyError } from './errors.ts'
-import { type HttpResponse, MAX_BODY_BYTES, type SendRequest } from './http.ts'
+import {
+  type Exchange,
+  type HttpRequest,
+  type HttpResponse,
+  isGatewayError,
+  MAX_BODY_BYTES,
+  parseJsonFields,
+} from './http.ts'
 
-/** Asks a node for its health report. */
-export async function probeHealth(
-  node: ClusterNode,
-  capability: string,
-  send: SendRequest,
-  deadline: Deadline,
-): Promise<Health> {
-  const headers = {
-    accept: 'application/json', // Otherwise, a new elastickv answers like an old one.
-    'user-agent': 'htfifo-gate', // Some proxies refuse a request without it.
+/** The health probe. Without its `Accept` header, a new elastickv answers like an old one. */
+export const createHealthRequest = (node: ClusterNode): HttpRequest => ({
+  method: 'GET',
+  url: new URL('sqs_health', node.url),
+  headers: { accept: 'application/json' },
+})
+
+/** Interprets a health probe. Only an explicit, well-formed yes is `advertises`. */
+export function parseHealth({ response, failure }: Exchange, capability: string): Health {
+  if (!response) return failed(failure.timeoutMs ? 'timeout' : 'unreachable', failure)
+  if (response.statusCode !== 200) return failed('http-error', classifyStatus(response))
+
+  const body = `${response.body}`.trim()
+  const lacksCapability: Failure = {
+    code: capability === 'htfifo' ? 'too-old' : 'missing-capability',
+    evidence: capability,
   }
-  try {
-    return parseHealth(await send(node, { path: 'sqs_health', headers }, deadline), capability)
-  } catch (error) {
-    const status = deadline.signal.aborted ? 'timeout' : 'unreachable'
-    return { status, capabilities: [], failure: classifyError(error) }
+  if (body === 'ok') return failed('legacy', lacksCapability)
+
+  const isOversized = response.body.length > MAX_BODY_BYTES
+  const { capabilities, status = 'ok' } = parseJsonFields(response.body)
+  if (isOversized || !isStringArray(capabilities)) {
+    const code = isOversized ? 'oversized-body' : 'invalid-body'
+    const evidence = 'HTTP 200'
+    return failed('malformed', {
+      code: response.mayBeFromProxy ? 'proxy-error' : code,
+      evidence,
+      body,
+    })
   }
-}
-
-/** Finds out what a response means. Only a clear yes is `advertises`. */
-export function parseHealth(response: HttpResponse, capability: string): Health {
-  const { statusCode, location, body } = response
-  const text = `${body}`.trim()
-  const evidence = `HTTP ${statusCode} ${(location || text).slice(0, 60)}`.trim()
-  if (statusCode !== 200)
-    return { status: 'http-error', capabilities: [], failure: classifyStatus(response, evidence) }
-
-  const causeIfMissing = capability === 'htfifo' ? 'too-old' : 'missing-capability'
-  // Before there was a list of capabilities, this was the whole report.
-  if (text === 'ok') return failed('legacy', causeIfMissing, capability)
-
-  const report = body.length <= MAX_BODY_BYTES && parseJson(text)
-  const capabilities = report?.capabilities
-  if (!Array.isArray(capabilities) || capabilities.some((item) => typeof item !== 'string'))
-    return failed('malformed', response.isProxied ? 'proxy-error' : 'invalid-response', evidence)
-
-  const { status = 'ok' } = report
-  if (status !== 'ok') return failed('unhealthy', 'unhealthy', `${status}`, capabilities)
+  if (status !== 'ok') {
+    const body = typeof status === 'string' ? status : JSON.stringify(status)
+    return failed('unhealthy', { code: 'unhealthy', body }, capabilities)
+  }
   if (!capabilities.includes(capability))
-    return failed('missing-capability', causeIfMissing, capability, capabilities)
+    return failed('missing-capability', lacksCapability, capabilities)
   return { status: 'advertises', capabilities }
 }
 
-/** elastickv answers with the status 200 or not at all. So this finds out who else has answered. */
-function classifyStatus(response: HttpResponse, evidence: string): Failure {
-  const { statusCode, location = '', body, isProxied } = response
-  if (isProxied) return { code: 'proxy-error', evidence }
+/** elastickv always answers 200, so any other status is a clue to what answered instead. */
+function classifyStatus({
+  statusCode,
+  location = '',
+  body,
+  mayBeFromProxy,
+}: HttpResponse): Failure {
+  const as = (code: NodeFailureCode): Failure => ({
+    code,
+    evidence: `HTTP ${statusCode}`,
+    body: location || `${body}`.trim(),
+  })
+  if (mayBeFromProxy) return as(isGatewayError(statusCode) ? 'proxy-upstream-error' : 'proxy-error')
   if (/^https:.*\/sqs_health$/.test(location)) return { code: 'https-redirect', evidence: location }
-  // Any other redirect leads to a page for people, which is usually a login.
-  if (location || statusCode === 401 || statusCode === 403)
-    return { code: 'login-required', evidence }
-  // Servers for https answer a request by http in this way.
-  if (statusCode === 400 && /https/i.test(`${body}`)) return { code: 'expects-https', evidence }
-  return { code: statusCode >= 500 ? 'server-error' : 'invalid-response', evidence }
+  // Any other redirect usually leads to a login page.
+  if (location || statusCode === 401 || statusCode === 403) return as('login-required')
+  // nginx and Go answer like this when an HTTPS port receives plain HTTP.
+  if (statusCode === 400 && /https/i.test(`${body}`)) return { code: 'expects-https' }
+  return as(statusCode >= 500 ? 'server-error' : 'unexpected-status')
 }
 
-const failed = (
-  status: HealthStatus,
-  code: NodeFailureCode,
-  evidence: string,
-  capabilities: string[] = [],
-): Health => ({ status, capabilities, failure: { code, evidence } })
+const isStringArray = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every((item) => typeof item === 'string')
 
-function parseJson(text: string) {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return
-  }
-}
+const failed = (status: HealthStatus, failure: Failure, capabilities: string[] = []): Health => ({
+  status,
+  capabilities,
+  failure,
+})

@@ -1,74 +1,137 @@
 import { once } from 'node:events'
 import http from 'node:http'
-import https from 'node:https'
 import type { Readable } from 'node:stream'
-import { type ClusterNode, isBehindReverseProxy } from '../model.ts'
-import { type Deadline, toTimeoutError } from './deadline.ts'
-import { lookupHost, lookupNode } from './dns.ts'
+import {
+  type ClusterNode,
+  type Failure,
+  isBehindReverseProxy,
+  type RequestTrace,
+} from '../model.ts'
+import { type Deadline, now, toTimeoutFailure, withClockPaused } from './deadline.ts'
+import { lookupAnyHost, lookupSingleHost } from './dns.ts'
+import { classifyError, ProbeError } from './errors.ts'
 
-/** An HTTP request to a node. */
+/** A request to a node. */
 export interface HttpRequest {
-  /** Is added to the base URL of the node. */
-  path: string
+  method: 'GET' | 'POST'
+  url: URL
   headers: Record<string, string>
-  /** If there is one, the request is a POST. */
   body?: string
 }
 
+/** A response. A body over `MAX_BODY_BYTES` is cut off one byte past the limit. */
 export interface HttpResponse {
   statusCode: number
-  /** Where a redirect leads. */
-  location?: string
+  location?: string | undefined
   body: Buffer
-  /** Whether it came through a proxy, which may have written it itself. */
-  isProxied: boolean
+  /** Whether the runner's proxy could have written this response itself. */
+  mayBeFromProxy: boolean
 }
 
-/** Sends a request to a node. Fails if there is no whole response within the deadline. */
-export type SendRequest = (
-  node: ClusterNode,
-  request: HttpRequest,
-  deadline: Deadline,
-) => Promise<HttpResponse>
+/** One keep-alive connection to a node, for sequential requests. It never follows redirects. */
+export interface Connection {
+  /** The origin of the runner's proxy, if requests go through it. */
+  proxy?: string
+  /** Rejects unless a complete response arrives before the deadline. */
+  send(request: HttpRequest, deadline: Deadline): Promise<HttpResponse>
+  close(): void
+}
 
-/** What elastickv answers to the gate is far shorter. */
+/** Creates a connection. The socket opens with the first request. */
+export type Connect = (node: ClusterNode) => Connection
+
+/** The injected transport, and a hook that sees every request. */
+export interface Network {
+  connect: Connect
+  trace?: ((request: RequestTrace) => void) | undefined
+}
+
+/** Every response that the gate needs from elastickv is far smaller. */
 export const MAX_BODY_BYTES = 1_024
 
-/** Sends it to the node itself, over a connection of its own. Follows no redirect. */
-export const sendDirectly: SendRequest = async (node, { path, headers, body }, deadline) => {
-  const url = new URL(path, node.url)
-  const client = url.protocol === 'https:' ? https : http
-  const request = client.request(url, {
-    method: body ? 'POST' : 'GET',
-    headers,
-    agent: false,
-    lookup: isBehindReverseProxy(node) ? lookupHost : lookupNode,
-    signal: deadline.signal,
-  })
-  let isConnected = false
-  request.once('socket', (socket) => {
-    socket.once('connect', () => {
-      isConnected = true
+/** The statuses with which a proxy reports that it could not reach the node. */
+export const isGatewayError = (statusCode: number): boolean => [502, 503, 504].includes(statusCode)
+
+/** A finished request, with either a response or a failure. */
+export type Exchange = RequestTrace &
+  ({ response: HttpResponse; failure?: never } | { response?: never; failure: Failure })
+
+/** Sends a request and times it. Never rejects. */
+export async function exchange(
+  connection: Connection,
+  request: HttpRequest,
+  deadline: Deadline,
+): Promise<Exchange> {
+  // Some proxies reject requests without a User-Agent.
+  const headers = { ...request.headers, 'user-agent': 'htfifo-gate' }
+  const pending = connection.send({ ...request, headers }, deadline).then(
+    (response) => ({ response }),
+    (error: unknown) => ({ failure: classifyError(error) }),
+  )
+  // Start timing once the socket is connecting. Until the next tick, the process is still loading
+  // parts of node:http and building the requests to other nodes, which is not this node's latency.
+  await new Promise((resolve) => process.nextTick(resolve))
+  const startedAt = now()
+  const result = await pending
+  const { method, url } = request
+  const durationMs = Math.round(now() - startedAt)
+  return { method, url: url.href, proxy: connection.proxy, durationMs, ...result }
+}
+
+/** `node:https` is slow to load, and most clusters don't need it. */
+const loadHttps = () => withClockPaused(() => process.getBuiltinModule('node:https'))
+
+/** Connects to the node itself, ignoring the runner's proxy. */
+export const connectDirectly: Connect = (node) => {
+  const client = node.url.protocol === 'https:' ? loadHttps() : http
+  const lookup = isBehindReverseProxy(node) ? lookupAnyHost : lookupSingleHost
+  const agent = new client.Agent({ keepAlive: true })
+  let hasConnected = false
+
+  async function send(
+    { method, url, headers, body }: HttpRequest,
+    { signal, timeoutMs }: Deadline,
+  ) {
+    const request = client.request(url, { method, headers, agent, lookup, signal })
+    request.once('socket', (socket) => {
+      hasConnected = !socket.connecting
+      if (!hasConnected)
+        socket.once('connect', () => {
+          hasConnected = true
+        })
     })
-  })
-  request.end(body)
+    request.end(body)
+    try {
+      const [response] = (await once(request, 'response')) as [http.IncomingMessage]
+      const { statusCode = 0, headers } = response
+      const body = await readBody(response)
+      return { statusCode, location: headers.location, body, mayBeFromProxy: false }
+    } catch (error) {
+      throw signal.aborted ? new ProbeError(toTimeoutFailure(hasConnected, timeoutMs)) : error
+    }
+  }
+  return { send, close: () => agent.destroy() }
+}
+
+/** Reads a body, and stops as soon as it exceeds `MAX_BODY_BYTES`. */
+export async function readBody(stream: Readable): Promise<Buffer> {
+  let body = Buffer.alloc(0)
+  for await (const chunk of stream as AsyncIterable<Buffer>) {
+    body = Buffer.concat([body, chunk], Math.min(body.length + chunk.length, MAX_BODY_BYTES + 1))
+    if (body.length > MAX_BODY_BYTES) break
+  }
+  return body
+}
+
+/** Parses a body as JSON. Returns its fields, or none if it is not a JSON object. */
+export function parseJsonFields(body: Buffer): Record<string, unknown> {
   try {
-    const [response] = await once(request, 'response')
-    const { statusCode, headers } = response
-    const body = await readBody(response, MAX_BODY_BYTES)
-    return { statusCode, location: headers.location, body, isProxied: false }
-  } catch (error) {
-    if (deadline.signal.aborted) throw toTimeoutError(isConnected, deadline.timeoutMs)
-    throw error
+    return fieldsOf(JSON.parse(`${body}`.trim()))
+  } catch {
+    return {}
   }
 }
 
-/** Reads a body, and stops once it is longer than it may be. So what comes back may be too long, and cut off. */
-export async function readBody(body: Readable, maxBytes: number): Promise<Buffer> {
-  let bytes = Buffer.alloc(0)
-  for await (const chunk of body) {
-    bytes = Buffer.concat([bytes, chunk])
-    if (bytes.length > maxBytes) break
-  }
-  return bytes
-}
+/** The fields of a parsed JSON value, or none if it is not an object. */
+export const fieldsOf = (value: unknown): Record<string, unknown> =>
+  typeof value === 'object' ? { ...value } : {}

@@ -1,9 +1,9 @@
 import type { ClusterNode, Inputs, ProbeResult } from '../model.ts'
-import { startDeadline } from './deadline.ts'
+import { withDeadline } from './deadline.ts'
 import { resolveAddress } from './dns.ts'
-import { probeHealth } from './health.ts'
-import type { SendRequest } from './http.ts'
-import { queryMembers } from './raft.ts'
+import { createHealthRequest, parseHealth } from './health.ts'
+import { exchange, type Network } from './http.ts'
+import { combineGroups, queryMembers } from './raft.ts'
 
 /**
  * Most firewalls drop packets to the Raft port, and a passing run shouldn't wait out the whole
@@ -12,26 +12,31 @@ import { queryMembers } from './raft.ts'
 const BEST_EFFORT_RAFT_TIMEOUT_MS = 1_500
 
 /** Probes a node's health endpoint and Raft ports concurrently, within `timeout`. */
-export async function probeNode(
+export function probeNode(
   node: ClusterNode,
   inputs: Inputs,
-  send: SendRequest,
+  network: Network,
 ): Promise<ProbeResult> {
   const { capability, raft, timeoutMs } = inputs
-  const deadline = startDeadline(timeoutMs)
-  const startedAt = performance.now()
   const { hostname } = node.url
   const raftTimeoutMs =
     raft.mode === 'strict' ? timeoutMs : Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS)
-  const membership = queryMembers(hostname, raft.ports, raftTimeoutMs, deadline)
-  const address = resolveAddress(hostname, deadline.signal)
-  const health = await probeHealth(node, capability, send, deadline)
-  const latencyMs = Math.round(performance.now() - startedAt)
-  return {
-    ...node,
-    health,
-    latencyMs,
-    resolvedAddress: await address,
-    membership: await membership,
-  }
+  const connection = network.connect(node)
+
+  return withDeadline(timeoutMs, async (deadline) => {
+    const [resolvedAddress, health, groups] = await Promise.all([
+      resolveAddress(hostname, deadline.signal),
+      exchange(connection, createHealthRequest(node), deadline).finally(connection.close),
+      Promise.all(raft.ports.map((port) => queryMembers(hostname, port, raftTimeoutMs, deadline))),
+    ])
+    for (const request of [health, ...groups]) network.trace?.({ ...request, resolvedAddress })
+    return {
+      ...node,
+      resolvedAddress,
+      proxy: connection.proxy,
+      health: parseHealth(health, capability),
+      membership: combineGroups(groups),
+      latencyMs: health.durationMs,
+    }
+  })
 }

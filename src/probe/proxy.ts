@@ -1,55 +1,91 @@
 import { getProxyUrl } from '@actions/http-client/lib/proxy'
+import type * as Undici from 'undici'
+import type { Failure } from '../model.ts'
+import type { Deadline } from './deadline.ts'
 import { classifyError, ProbeError } from './errors.ts'
-import { MAX_BODY_BYTES, readBody, type SendRequest, sendDirectly } from './http.ts'
+import {
+  type Connect,
+  type Connection,
+  connectDirectly,
+  type HttpRequest,
+  isGatewayError,
+  readBody,
+} from './http.ts'
 
-/** Whether this runner has a proxy for some of its requests. */
-export const hasProxy = (): boolean =>
-  Object.keys(process.env).some((name) => /^https?_proxy$/i.test(name))
+/** Returns a transport that follows the runner's proxy rules: `http_proxy`, `https_proxy` and `no_proxy`. */
+export async function loadTransport(): Promise<Connect> {
+  const hasProxy = Object.keys(process.env).some((name) => /^https?_proxy$/i.test(name))
+  if (!hasProxy) return connectDirectly
+  // undici is slow to load, and only runners behind a proxy need it.
+  const undici = await import('undici')
 
-/** Loads what it takes to speak through a proxy. The runner's rules say which nodes are asked in that way. */
-export async function loadProxySender(): Promise<SendRequest> {
-  const { ProxyAgent, request } = await import('undici')
-
-  return async (node, message, deadline) => {
-    const { path, headers, body } = message
-    const url = new URL(path, node.url)
-    const proxy = getProxyUrl(url)?.href
-    if (!proxy) return sendDirectly(node, message, deadline)
-    const uri = proxy.includes('://') ? proxy : `http://${proxy}` // It may be proxy.example:3128.
-    const { protocol } = new URL(uri)
-    if (!/^https?:$/.test(protocol))
-      throw new ProbeError({
-        code: 'proxy-error',
-        evidence: `${protocol}// is not supported, only http:// and https://`,
-      })
-    const { signal } = deadline
+  return (node) => {
     try {
-      const dispatcher = new ProxyAgent({
-        uri,
-        proxyTunnel: false, // Many proxies allow a tunnel for https only.
-        // The signal also has to end the connection to the proxy. Its type asks for a port, which is not used.
-        proxyTls: { signal, port: 0 },
-      })
+      const proxy = findProxy(node.url)
+      return proxy ? connectThroughProxy(undici, proxy) : connectDirectly(node)
+    } catch (error) {
+      const failure = new ProbeError({ ...classifyError(error), code: 'proxy-error' })
+      return { send: () => Promise.reject(failure), close: () => undefined }
+    }
+  }
+}
+
+function findProxy(url: URL): URL | undefined {
+  const setting = getProxyUrl(url)?.href
+  if (!setting) return undefined
+  // The scheme is optional, as in proxy.example:3128.
+  const proxy = new URL(setting.includes('://') ? setting : `http://${setting}`)
+  if (/^https?:$/.test(proxy.protocol)) return proxy
+  throw new Error(`${proxy.protocol}// is not supported, only http:// and https://`)
+}
+
+function connectThroughProxy({ ProxyAgent, request }: typeof Undici, proxy: URL): Connection {
+  const controller = new AbortController()
+  const dispatcher = new ProxyAgent({
+    uri: proxy.href,
+    proxyTunnel: false, // Many proxies allow CONNECT only for https.
+    connections: 1,
+    // undici ignores a request's signal until it has connected. The type requires an unused port.
+    proxyTls: { signal: controller.signal, port: 0 },
+  })
+  const close = () => controller.abort()
+
+  async function send({ method, url, headers, body }: HttpRequest, deadline: Deadline) {
+    const { signal } = deadline
+    signal.addEventListener('abort', close)
+    try {
       const response = await request(url, {
         dispatcher,
-        method: body ? 'POST' : 'GET',
-        headers: { ...headers }, // A copy, because undici adds the host to them.
+        method,
+        headers,
         body: body ?? null,
         signal,
       })
       return {
         statusCode: response.statusCode,
-        location: `${response.headers.location ?? ''}`,
-        body: await readBody(response.body, MAX_BODY_BYTES),
-        isProxied: url.protocol === 'http:', // With https, the proxy only passes on what the node says.
+        location: response.headers.location?.toString(),
+        body: await readBody(response.body),
+        mayBeFromProxy: url.protocol === 'http:', // An https response is encrypted end to end.
       }
     } catch (error) {
-      const { code, evidence = '' } = classifyError(error)
-      if (code === 'bad-certificate') throw error // It is that of the node, which the proxy only passes on.
-      throw new ProbeError({
-        code: 'proxy-error',
-        evidence: signal.aborted ? 'no answer in time' : evidence,
-      })
+      throw new ProbeError(classifyProxyError(error, deadline))
     }
+  }
+  return { proxy: proxy.origin, send, close }
+}
+
+/** Separates the proxy's own errors from those that may only mean that the node is down. */
+function classifyProxyError(error: unknown, { signal, timeoutMs }: Deadline): Failure {
+  if (signal.aborted) return { code: 'proxy-upstream-error', timeoutMs }
+  const failure = classifyError(error)
+  if (failure.code === 'bad-certificate') return failure
+
+  // undici reports the status of a failed CONNECT only in its message.
+  const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.evidence ?? '')?.[1])
+  const isUpstream = failure.code === 'reset' || isGatewayError(statusCode)
+  return {
+    ...failure,
+    code: isUpstream ? 'proxy-upstream-error' : 'proxy-error',
+    ...(statusCode > 0 && { evidence: `HTTP ${statusCode}` }),
   }
 }

@@ -1,46 +1,84 @@
-import type { ClusterNode, QueueState } from '../model.ts'
-import { type Deadline, startDeadline } from './deadline.ts'
-import type { HttpResponse, SendRequest } from './http.ts'
+import type { ClusterNode, Inputs, Queue, QueueState } from '../model.ts'
+import { withDeadline } from './deadline.ts'
+import {
+  type Exchange,
+  exchange,
+  fieldsOf,
+  type HttpRequest,
+  type Network,
+  parseJsonFields,
+} from './http.ts'
+import { sign } from './signing.ts'
 
-/** Asks nodes whether their cluster has these partitioned queues. */
-export function lookUpQueues(
-  names: string[],
-  nodes: ClusterNode[],
-  send: SendRequest,
-  timeoutMs: number,
-): Promise<QueueState[][]> {
-  const deadline = startDeadline(timeoutMs)
-  return Promise.all(
-    names.map((name) => Promise.all(nodes.map((node) => lookUpQueue(name, node, send, deadline)))),
-  )
-}
+const CONNECTIONS_PER_NODE = 4
 
-async function lookUpQueue(
-  name: string,
+/**
+ * Looks up queues on one node, with `timeout` per request, and returns one answer per queue.
+ * After a timeout or connection error, it sends nothing more and repeats that answer.
+ */
+export async function lookUpQueues(
   node: ClusterNode,
-  send: SendRequest,
-  deadline: Deadline,
-): Promise<QueueState> {
-  const headers = {
-    'content-type': 'application/x-amz-json-1.0',
-    'user-agent': 'htfifo-gate',
-    'x-amz-target': 'AmazonSQS.GetQueueAttributes',
+  names: string[],
+  inputs: Inputs,
+  network: Network,
+): Promise<Queue[]> {
+  const answers: Queue[] = []
+  const pending = names.values()
+  let noResponse: Queue | undefined
+
+  async function work() {
+    const connection = network.connect(node)
+    // The workers share one iterator, so each name goes to exactly one of them.
+    for (const name of pending) {
+      if (noResponse) {
+        answers.push({ ...noResponse, name })
+        continue
+      }
+      const request = await sign(createLookupRequest(node, name), inputs)
+      const result = await withDeadline(inputs.timeoutMs, (deadline) =>
+        exchange(connection, request, deadline),
+      )
+      network.trace?.(result)
+      const answer = { name, node, ...parseLookup(result) }
+      answers.push(answer)
+      if (result.failure) noResponse = answer
+    }
+    connection.close()
   }
-  const body = JSON.stringify({
-    QueueUrl: new URL(name, node.url),
-    AttributeNames: ['PartitionCount'],
-  })
-  try {
-    return parseQueueState(await send(node, { path: '', headers, body }, deadline))
-  } catch {
-    return 'unknown' // There was no answer, or none in JSON.
-  }
+  await Promise.all(names.slice(0, CONNECTIONS_PER_NODE).map(work))
+  return answers
 }
 
-/** Finds out what a response says of a queue. */
-export function parseQueueState({ statusCode, body }: HttpResponse): QueueState {
-  const { Attributes, message } = JSON.parse(`${body}`)
-  if (statusCode === 200) return Attributes?.PartitionCount > 1 ? 'partitioned' : 'not partitioned'
-  if (statusCode === 403) return 'forbidden'
-  return message === 'queue does not exist' ? 'missing' : 'unknown'
+const createLookupRequest = (node: ClusterNode, name: string): HttpRequest => ({
+  method: 'POST',
+  url: node.url,
+  headers: {
+    'content-type': 'application/x-amz-json-1.0',
+    'x-amz-target': 'AmazonSQS.GetQueueAttributes',
+  },
+  body: JSON.stringify({ QueueUrl: new URL(name, node.url), AttributeNames: ['PartitionCount'] }),
+})
+
+/** elastickv's authentication errors. A 403 without one of them comes from a proxy. */
+const AUTH_ERROR =
+  /MissingAuthenticationToken|InvalidClientTokenId|SignatureDoesNotMatch|IncompleteSignature|RequestTimeTooSkewed/
+
+/** Interprets the response to `GetQueueAttributes`. */
+export function parseLookup({ response, failure }: Exchange): Omit<Queue, 'name' | 'node'> {
+  if (!response) return { state: 'no-response', failure }
+  const { statusCode, body } = response
+  const { Attributes, __type: type, message } = parseJsonFields(body)
+
+  if (statusCode === 200 && Attributes) {
+    const { PartitionCount: count } = fieldsOf(Attributes)
+    const isNumeric = typeof count === 'string' || typeof count === 'number'
+    return { state: isNumeric && Number(count) >= 2 ? 'partitioned' : 'not-partitioned' }
+  }
+  if (message === 'queue does not exist') return { state: 'missing' }
+
+  const text = typeof message === 'string' ? message : `${body}`.trim()
+  const as = (state: QueueState) => ({ state, evidence: `HTTP ${statusCode} ${text}`.trim() })
+  if (statusCode === 403 && typeof type === 'string' && AUTH_ERROR.test(type))
+    return as('unauthorized')
+  return as(statusCode >= 500 ? 'unavailable' : 'unexpected-response')
 }

@@ -1,34 +1,46 @@
 import { isReady, type RequiredNode, type Verdict } from '../model.ts'
-import { groupByCause } from './advice.ts'
-import { MEMBERSHIP_MESSAGES, MESSAGES, type MembershipMessage, type Message } from './messages.ts'
+import { sortFailing } from './advice.ts'
+import { CLUSTER_MESSAGES } from './cluster-messages.ts'
+import { statusOf } from './failures.ts'
+import { nameNode } from './names.ts'
+import { groupBy, joinItems } from './text.ts'
 
-/** Says in a line how the nodes are, such as "1 of 3 nodes ready for partitioned FIFO queues, 1 too old, 1 down". */
+/** States the result in one line, such as "Failed: 2 of 3 nodes ready for … (1 down)". */
 export function writeHeadline(verdict: Verdict, capability: string): string {
-  const { nodes, discovery, clusterFailure } = verdict
+  if (verdict.outcome !== 'passed-with-warning')
+    return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`
+
+  const outages = groupByStatus(verdict.nodes).map(
+    (group) => `${joinItems(group.map(nameNode), 2)} ${statusOf(group[0]).predicate(group.length)}`,
+  )
+  return `Passed with a warning: ${joinItems(outages)}, but the queues already exist (${countReady(verdict)})`
+}
+
+/** Sums up a poll, such as "1 of 3 nodes ready for partitioned FIFO queues (1 down, 1 too old)". */
+export function summarize(verdict: Verdict, capability: string): string {
+  const { nodes, clusterFailure } = verdict
+  const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``
+  const counts = groupByStatus(nodes.filter((node) => !isReady(node))).map((group) =>
+    statusOf(group[0]).count(group.length),
+  )
+  const membershipFailures = nodes.filter((node) => isReady(node) && node.failure).length
+  const problem = clusterFailure
+    ? CLUSTER_MESSAGES[clusterFailure.code].problem
+    : membershipFailures > 0 && `${membershipFailures} failed the membership check`
+  return [
+    `${countReady(verdict)} for ${purpose}`,
+    counts.length > 0 ? ` (${counts.join(', ')})` : '',
+    problem ? `, ${counts.length > 0 ? 'and' : 'but'} ${problem}` : '',
+  ].join('')
+}
+
+function countReady({ nodes, discovery }: Verdict): string {
   const readyCount = nodes.filter(isReady).length
-  const total = `${nodes.length} ${discovery !== 'members' ? 'listed node' : 'node'}${nodes.length === 1 ? '' : 's'}`
-  // Nodes that could not be asked may well be ready, so this does not say that none is.
-  if (readyCount === 0) return `Of ${total}: ${countStates(nodes)}`
-  const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : capability
-  const summary = `${readyCount} of ${total} ready for ${purpose}`
-  if (readyCount < nodes.length) return `${summary}, ${countStates(nodes)}`
-
-  // All nodes are ready, but one may be in a separate cluster, or the cluster may have more.
-  const [code] = groupByCause(nodes)[0] ?? []
-  const { but }: Partial<Message & MembershipMessage> =
-    (code && MESSAGES[code]) ?? (clusterFailure && MEMBERSHIP_MESSAGES[clusterFailure.code]) ?? {}
-  return but ? `${summary}, but ${but}` : summary
+  const noun = `${discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`
+  // A node that could not be reached may well be ready, so don't claim that none is.
+  return `${readyCount} of ${nodes.length} ${noun} ${readyCount === 0 ? 'confirmed ready' : 'ready'}`
 }
 
-/** The state of a node in a few words. */
-export const findState = ({ failure }: RequiredNode): string =>
-  failure ? MESSAGES[failure.code].state : 'ready'
-
-/** Counts the nodes in each state, but not those that are ready. */
-function countStates(nodes: RequiredNode[]): string {
-  const others = nodes.filter((node) => !isReady(node))
-  const states = new Set(groupByCause(others).map(([code]) => MESSAGES[code].state))
-  return [...states]
-    .map((state) => `${others.filter((node) => findState(node) === state).length} ${state}`)
-    .join(', ')
-}
+const groupByStatus = (nodes: RequiredNode[]) => [
+  ...groupBy(sortFailing(nodes), (node) => statusOf(node).label).values(),
+]

@@ -1,24 +1,21 @@
-import type { ClusterNode } from '../model.ts'
-import { quote } from './text.ts'
+import type { ClusterNode, Member } from '../model.ts'
+import { code, joinItems, untrusted } from './text.ts'
 
-/** Names a node by the address that was asked, and by the name that the user gave it. */
-export function nameNode({ name, url, isListed }: ClusterNode): string {
+/** Names a node by the user's label, if any, and the address that was probed. */
+export function nameNode({ name, url }: ClusterNode): string {
   const address = addressWithPort(url)
-  return (
-    quote(name ? `${name} (${address})` : address) +
-    (isListed ? '' : ' (a member that is missing in `peers`)')
-  )
+  return code(name ? `${name} (${address})` : address, 150)
 }
 
-/** Names nodes at the beginning of a sentence about each of them. */
-export function nameEach(nodes: ClusterNode[]): string {
-  const names = nodes.map(nameNode)
-  const last = names.pop()
-  return names.length > 0 ? `Each of ${names.join(', ')} and ${last}` : `${last}`
-}
+/** Names a few nodes, and counts the rest. */
+export const nameNodes = (nodes: ClusterNode[]): string => joinItems(nodes.map(nameNode))
 
-/** The address with its port, which a URL leaves out if it is the usual one of its protocol. */
+/** Names a few members, such as "n1 at 10.0.0.1 and n2 at 10.0.0.2", and counts the rest. */
+export const nameMembers = (members: Member[], limit = 5): string =>
+  joinItems([...new Set(members.map(({ id, host }) => `${id} at ${host}`))].map(untrusted), limit)
+
+/** A URL's address without the scheme, but with the port that the scheme implies. */
 export function addressWithPort({ protocol, hostname, port, pathname }: URL): string {
-  const usualPort = protocol === 'https:' ? 443 : 80
-  return `${hostname}:${port || usualPort}${pathname}`.replace(/\/$/, '')
+  const defaultPort = protocol === 'https:' ? 443 : 80
+  return `${hostname}:${port || defaultPort}${pathname}`.replace(/\/$/, '')
 }

@@ -1,26 +1,51 @@
-import { addressOf } from '../inputs/peers.ts'
-import { isReady, type Verdict } from '../model.ts'
-import { describeFailure, describeWarning, findWarning } from './advice.ts'
+import { formatAddress, type Inputs, isReady, type Verdict } from '../model.ts'
+import { describeClusterFailure } from './cluster-messages.ts'
+import { describeFailure } from './failures.ts'
+import type { Report } from './report.ts'
+import { toPlainText } from './text.ts'
 
-/** Writes the output `report`: the nodes as JSON in which a shell finds nothing to run. */
-export function toJson(verdict: Verdict): string {
-  const { nodes, clusterFailure } = verdict
-  // While a node is down, the others are shown as they are.
-  const warning = nodes.every(isReady) ? findWarning(verdict) : undefined
-  const rows = nodes.map((node) => {
+/** The `report` output. Workflows interpolate it into shell commands, so its strings are inert. */
+export function toReportOutput(verdict: Verdict): string {
+  // JSON or HTML would be unreadable without its punctuation, so only plain bodies are quoted.
+  const nodes = listNodes(verdict, (body) => /^[\w\s.,:/-]+$/.test(body))
+  return JSON.stringify(nodes, (_key, value: unknown) =>
+    typeof value === 'string' ? value.replace(/[^\w.,:/=@+[\]-]+/g, ' ').trim() : value,
+  )
+}
+
+/** The document that `--json` prints. Without a verdict, the inputs were invalid or the gate crashed. */
+export function toJsonDocument(report: Report, verdict?: Verdict, inputs?: Inputs): string {
+  const states = new Map(verdict?.queues.map(({ name, state }) => [name, state]))
+  const document = {
+    outcome: verdict?.outcome ?? 'failed',
+    message: toPlainText(report.headline),
+    nodes: verdict ? listNodes(verdict) : [],
+    queues:
+      inputs?.queues.map((name) => ({ name, state: states.get(name) ?? 'not-queried' })) ?? [],
+    advice: [report.note, report.warning, ...report.advice].flatMap((text) =>
+      text ? toPlainText(text) : [],
+    ),
+  }
+  // Escapes keep the strings intact, but harmless in a CI log or on a terminal.
+  return JSON.stringify(document, null, 2).replace(/#(?=#)|[^\n\P{C}]|[\u2028\u2029]/gu, (match) =>
+    match.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`),
+  )
+}
+
+function listNodes({ nodes, clusterFailure }: Verdict, showsBody?: (body: string) => boolean) {
+  // A cluster failure marks the nodes only if it is the sole reason for failing.
+  const sharedFailure = nodes.every(isReady) ? clusterFailure : undefined
+  const clusterDetail = sharedFailure ? describeClusterFailure(sharedFailure, 3) : ''
+  return nodes.map((node) => {
     const { name, raftId, url, health, failure, latencyMs } = node
-    // A node that is ready gets this status if something is wrong with its cluster, or not certain.
-    const isRaftError = isReady(node) && (failure !== undefined || (warning && clusterFailure))
+    const detail = failure ? describeFailure(failure, node, showsBody) : clusterDetail
     return {
-      name: name || raftId || addressOf(url),
-      url,
-      status: isRaftError ? 'raft-error' : health.status,
+      name: name || raftId || formatAddress(url),
+      url: url.href,
+      status: isReady(node) && (failure || sharedFailure) ? 'raft-error' : health.status,
       capabilities: health.capabilities,
-      detail: failure ? describeFailure(failure) : warning ? describeWarning(warning) : '',
+      detail: toPlainText(detail),
       latencyMs,
     }
   })
-  return JSON.stringify(rows, (_, value) =>
-    typeof value === 'string' ? value.replace(/[^\w.,:/=@+[\]-]+/g, ' ').trim() : value,
-  )
 }

@@ -1,30 +1,72 @@
-import type { Queue, QueueState } from '../model.ts'
-import { fill } from './format.ts'
-import { quote } from './text.ts'
+import type { Queue, QueueState, Verdict } from '../model.ts'
+import { hasMajority } from '../policy/queues.ts'
+import { type Context, input } from './context.ts'
+import { describeFailure } from './failures.ts'
+import { nameNode } from './names.ts'
+import { longerTimeout } from './remediations.ts'
+import { code, groupBy, joinItems, lowerFirst, untrusted } from './text.ts'
 
-/** Says why silent nodes do not fail the step, or why they still do although the input `queues` is set. */
-export function explainQueues(queues: Queue[]): string {
-  const namesOf = (wanted: QueueState) =>
-    queues
-      .filter(({ state }) => state === wanted)
-      .map(({ name }) => quote(name))
-      .join(', ')
+/** The warning on a pass that relies on `queues`. */
+export const warnAboutQueues = ({ queues }: Verdict, context: Context): string =>
+  `The release can proceed because everything in ${input(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't create any other partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`
 
-  const problems = (Object.keys(PROBLEMS) as (keyof typeof PROBLEMS)[])
-    .filter((state) => namesOf(state))
-    .map((state) => fill(PROBLEMS[state], { queues: namesOf(state) }))
-  return problems.length > 0
-    ? problems.join(' ')
-    : `This step passes, because the cluster already has ${namesOf('partitioned')}. If the release creates any other partitioned queue, add it to \`queues\`: it must not be created before all nodes are ready.`
+/** Explains why `queues` did not let the gate pass despite an outage, in one item per reason. */
+export function explainQueues(verdict: Verdict, context: Context): string[] {
+  return [...groupBy(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
+    if (state === 'partitioned') return []
+    const [{ node, evidence = '', failure }] = queues
+    const result = failure ? lowerFirst(describeFailure(failure)) : untrusted(evidence)
+    return MESSAGES[state]({
+      context,
+      queues: nameQueues(queues),
+      isOne: queues.length === 1,
+      lookupFailed: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}, so the outage blocks the release.**${node ? ` The lookup on ${nameNode(node)} failed: ${result}.` : ''}`,
+      evidence,
+      hasMajority: hasMajority(verdict),
+    })
+  })
 }
 
-const PROBLEMS = {
-  missing:
-    'A node that does not answer fails this step, because the cluster does not have {queues} yet. Do not create that before all nodes are ready. If it should be there, check how the name is spelled.',
-  'not partitioned':
-    'A node that does not answer fails this step, because {queues} has no `PartitionCount`.',
-  forbidden:
-    'A node that does not answer fails this step, because elastickv asks for an access key, so this check cannot see whether {queues} is there. If the release creates no partitioned queue, you can take this step out of it.',
-  unknown:
-    'A node that does not answer fails this step, because no node could say whether the cluster has {queues}. Perhaps they are just choosing a new leader.',
+const nameQueues = (queues: Queue[]) => joinItems(queues.map(({ name }) => code(name)))
+
+interface MessageParameters {
+  context: Context
+  queues: string
+  isOne: boolean
+  /** The opening for a lookup without a definite answer. */
+  lookupFailed: string
+  evidence: string
+  hasMajority: boolean
+}
+
+const QUORUM_LOST =
+  'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.'
+
+const MESSAGES: Record<
+  Exclude<QueueState, 'partitioned'>,
+  (parameters: MessageParameters) => string
+> = {
+  missing: ({ context, queues, isOne }) =>
+    `**${queues} ${isOne ? 'does' : 'do'} not exist yet, so the outage blocks the release.** Don't create a partitioned queue until all nodes are ready. If it should already exist, check the spelling in ${input(context, 'queues')}.`,
+  'not-partitioned': ({ context, queues, isOne }) =>
+    `**${queues} ${isOne ? 'is' : 'are'} not partitioned, so the outage blocks the release.** If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${input(context, 'queues')}.`,
+  unauthorized: ({ context, lookupFailed }) => {
+    const names = context.isCli
+      ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
+      : 'the inputs `access-key-id` and `secret-access-key`'
+    return context.inputs.credentials
+      ? `${lookupFailed} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${input(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
+      : `${lookupFailed} elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.`
+  },
+  unavailable: ({ context, lookupFailed, evidence, hasMajority }) => {
+    if (!hasMajority) return `${lookupFailed} ${QUORUM_LOST}`
+    return evidence.includes('leader')
+      ? `${lookupFailed} A leader election may still be under way. Try again in a minute, or set ${input(context, 'wait', '5m')}.`
+      : `${lookupFailed} Read the log of that node, and of any reverse proxy in front of it.`
+  },
+  'unexpected-response': ({ context, lookupFailed }) =>
+    `${lookupFailed} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${input(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. That exposes the SQS API unless elastickv requires authentication.`,
+  'no-response': ({ context, lookupFailed, hasMajority }) =>
+    `${lookupFailed} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${longerTimeout(context)}.` : QUORUM_LOST}`,
+  'not-queried': ({ lookupFailed }) => `${lookupFailed} No node is ready, so none was queried.`,
 }

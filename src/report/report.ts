@@ -1,91 +1,129 @@
-import { InputError } from '../inputs/reader.ts'
-import type { Inputs } from '../model.ts'
-import { isReady, type RequiredNode, type Verdict } from '../model.ts'
-import { explainFailures, explainWarning, findWarning } from './advice.ts'
-import { findState, writeHeadline } from './headline.ts'
-import { isOnGitHub, log } from './log.ts'
+import { InputError, type Invocation, type RequiredNode, VERSION, type Verdict } from '../model.ts'
+import { advise, sortFailing } from './advice.ts'
+import { describeMembership, describeScope } from './cluster-messages.ts'
+import type { Context } from './context.ts'
+import { detailOf, statusOf } from './failures.ts'
+import { writeHeadline } from './headline.ts'
 import { nameNode } from './names.ts'
-import { explainQueues } from './queue-messages.ts'
-import { showResult } from './summary.ts'
-import { quote, toList, toTable } from './text.ts'
+import { warnAboutQueues } from './queue-messages.ts'
+import { code, formatDuration } from './text.ts'
 
-/** Shows people what the gate found. */
-export function reportVerdict(verdict: Verdict, inputs: Inputs): void {
+/** Selects an icon, a color and an annotation level. */
+export type Tone = 'success' | 'warning' | 'failure'
+
+/** Everything that a run tells people, independent of where it is shown. All text is Markdown. */
+export interface Report {
+  tone: Tone
+  headline: string
+  /** A neutral remark, directly under the headline. */
+  note?: string
+  /** Why the step passes although something is wrong. */
+  warning?: string
+  table?: Table
+  /** What to do, in order. */
+  advice: string[]
+  /** Follows the advice. */
+  closing?: string
+  /** Remarks about valid but suspicious inputs. */
+  inputWarnings?: string[]
+  timeline?: Timeline | undefined
+  /** The run's circumstances, for the footer. */
+  circumstances?: string[]
+}
+
+/** A table whose second column is a status. */
+export interface Table {
+  header: string[]
+  rows: Row[]
+  /** The rows that need attention, most urgent first. */
+  failingRows: Row[]
+  /** Set if the rows went to the log as they happened. */
+  isLogged?: true
+}
+
+/** A row, and the tone of its status. */
+export interface Row {
+  tone: Tone
+  cells: string[]
+}
+
+/** The state changes during `wait`. */
+export interface Timeline {
+  elapsedMs: number
+  entries: string[]
+}
+
+const TONES: Record<Verdict['outcome'], Tone> = {
+  passed: 'success',
+  'passed-with-warning': 'warning',
+  failed: 'failure',
+}
+
+/** Builds the report of a finished poll. */
+export function describeVerdict(verdict: Verdict, context: Context, timeline?: Timeline): Report {
   const { outcome, nodes } = verdict
-  const warning = findWarning(verdict)
-  const rows = nodes.map(describeState)
-  for (const row of rows) log(row.join(': '))
-  const headline = writeHeadline(verdict, inputs.capability)
-  const table = toTable(['Node', 'State'], rows)
-  if (outcome === 'passed') {
-    const note = warning ? explainWarning(warning) : ''
-    showResult({ mark: '✅', headline, note, table })
-  } else if (verdict.outcome === 'passed-with-warning') {
-    const passed = `${headline}. Passed, because the queues exist already`
-    showResult({ mark: '⚠️', headline: passed, advice: advise(verdict, inputs), table })
-  } else {
-    const advice = `${advise(verdict, inputs)}\n\n${describeRetry()}`.trim()
-    showResult({ mark: '❌', headline, advice, table })
+  const { capability, timeoutMs, waitMs, warnings } = context.inputs
+  const tone = TONES[outcome]
+  return {
+    tone,
+    headline: writeHeadline(verdict, capability),
+    note: describeScope(verdict, context),
+    warning: outcome === 'passed-with-warning' ? warnAboutQueues(verdict, context) : '',
+    table: {
+      header: ['Node', 'Status', 'Capabilities', 'Latency', 'Detail'],
+      rows: nodes.map((node) => toRow(node, tone)),
+      failingRows: sortFailing(nodes).map((node) => toRow(node, tone)),
+    },
+    advice: advise(verdict, context),
+    closing: outcome === 'failed' && !context.isCli ? HOW_TO_RERUN : '',
+    inputWarnings: warnings,
+    timeline,
+    circumstances: [
+      `timeout ${formatDuration(timeoutMs)}`,
+      ...(waitMs > 0 ? [`wait ${formatDuration(waitMs)}`] : []),
+      describeMembership(verdict),
+    ],
   }
 }
 
-/** Logs progress once a minute, because some CI systems kill a silent step. */
-export function startProgress(inputs: Inputs): (verdict: Verdict, remainingMs: number) => void {
-  let nextLogAt = 0
-  return (verdict, remainingMs) => {
-    if (performance.now() < nextLogAt) return
-    reportProgress(verdict, inputs, remainingMs, nextLogAt === 0)
-    nextLogAt = performance.now() + 60_000
+/** GitHub reruns a job with its original workflow file, which surprises people. */
+export const HOW_TO_RERUN =
+  'After fixing a node, rerun this job (or requeue the pull request). After editing the workflow, start a new run, because a rerun uses the old file.'
+
+function toRow(node: RequiredNode, failureTone: Tone): Row {
+  const { health, failure, latencyMs, isListed } = node
+  const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable'
+  const hasList = hasResponded && health.status !== 'malformed' && health.status !== 'http-error'
+  const capabilities =
+    health.capabilities.length > 0 ? code(health.capabilities.join(', '), 50) : 'none'
+  return {
+    tone: failure ? failureTone : 'success',
+    cells: [
+      nameNode(node) + (isListed ? '' : ' (discovered)'),
+      statusOf(node).label,
+      hasList ? capabilities : '',
+      hasResponded ? `${latencyMs} ms` : '',
+      detailOf(node),
+    ],
   }
 }
 
-/** Tells people which nodes the gate still waits for and, the first time, what to do. */
-export function reportProgress(
-  verdict: Verdict,
-  inputs: Inputs,
-  leftMs: number,
-  isFirst: boolean,
-): void {
-  for (const node of verdict.nodes) if (node.failure) log(describeState(node).join(': '))
-  if (isFirst) log(advise(verdict, inputs))
-  const leftSeconds = Math.ceil(leftMs / 1_000)
-  log(`${writeHeadline(verdict, inputs.capability)}. Trying again for ${leftSeconds} s.`)
-}
-
-/** Says what was seen, and what to do first. */
-function advise(verdict: Verdict, inputs: Inputs): string {
-  const { nodes, clusterFailure, queues } = verdict
-  const warning = findWarning(verdict)
-  const items = explainFailures(nodes, inputs)
-  if (warning && clusterFailure) items.push(explainWarning(warning))
-  const text = toList(items)
-  if (queues.length === 0) return text
-  const cause = explainQueues(queues)
-  // If the step passes, people first want to know why.
-  return verdict.outcome === 'passed-with-warning' ? `${cause}\n\n${text}` : `${text}\n\n${cause}`
-}
-
-/** Says how to try again after the first steps. A rerun on GitHub uses the old workflow file. */
-export const describeRetry = (): string =>
-  isOnGitHub()
-    ? 'After a change on the nodes, rerun this job, or queue the pull request again. After a change in the workflow, start a new run.'
-    : ''
-
-/** Shows people what was wrong with the inputs, or why the check failed unexpectedly. */
-export function reportProblems(error: Error): void {
-  const isInput = error instanceof InputError
-  const next = isInput
-    ? 'Correct the workflow, and start a new run: a rerun uses the old file.'
-    : 'This is a fault of the check, and not of your nodes. Please report it.'
-  showResult({
-    mark: '❌',
-    headline: isInput ? 'The nodes were not asked: wrong input' : 'The check failed',
-    advice: [...error.message.split('\n').map(quote), next].join('\n\n'),
-  })
-}
-
-/** Names a node, and says in a few words how it is. */
-function describeState(node: RequiredNode): [string, string] {
-  const mark = node.failure ? (isReady(node) ? '⚠️' : '❌') : '✅'
-  return [`${mark} ${nameNode(node)}`, findState(node)]
+/** Builds the report of invalid inputs or of a crash. */
+export function describeError(error: unknown, { isCli }: Invocation): Report {
+  if (error instanceof InputError)
+    return {
+      tone: 'failure',
+      headline: 'Failed: invalid input, so no node was probed',
+      advice: error.errors.map((line) => code(line)),
+      closing: isCli
+        ? 'Run `htfifo-gate --help` for usage.'
+        : 'After setting a variable or secret, rerun this job. After editing the workflow, start a new run, because a rerun uses the old file.',
+    }
+  return {
+    tone: 'failure',
+    headline: 'Failed: htfifo-gate crashed',
+    advice: [
+      `${code(`${error}`, 300)} is a bug in htfifo-gate ${VERSION}, and says nothing about your nodes. Please report it, with the stack trace from the log.`,
+    ],
+  }
 }

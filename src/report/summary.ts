@@ -1,36 +1,55 @@
-import { appendFileSync } from 'node:fs'
-import * as core from '@actions/core'
-import { isOnGitHub, log } from './log.ts'
-import { toLine } from './text.ts'
+import { VERSION } from '../model.ts'
+import type { Report, Row, Table, Timeline, Tone } from './report.ts'
+import { code, formatSeconds, toNumberedList } from './text.ts'
 
-/** What people learn from a run. All but the headline is Markdown. */
-export interface Result {
-  mark: '✅' | '⚠️' | '❌'
-  headline: string
-  /** What there is to do. It also becomes an annotation. */
-  advice?: string
-  /** What else is good to know. */
-  note?: string
-  /** Only the job summary shows it. The log has its rows already. */
-  table?: string
+/** The icon for each tone. */
+export const ICONS: Record<Tone, string> = { success: '✅', warning: '⚠️', failure: '❌' }
+
+/** A longer table would push the advice off the first screen. */
+const MAX_OPEN_ROWS = 10
+const MAX_FAILING_ROWS = 5
+
+/** Renders the job summary: the result, the evidence, what to do, and the run's circumstances. */
+export function renderSummary(report: Report, date: Date): string {
+  const { tone, headline, note, warning, table, advice, closing, timeline } = report
+  const { inputWarnings = [], circumstances = [] } = report
+  const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0
+  const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`
+  const blocks = [
+    `## ${ICONS[tone]} ${headline}`,
+    note,
+    warning,
+    ...inputWarnings.map((line) => `${ICONS.warning} ${code(line)}`),
+    table && (isLong ? renderFailingRows(table) : renderTable(table.header, table.rows)),
+    advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
+    toNumberedList(advice),
+    closing,
+    isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.header, table.rows)),
+    timeline && renderTimeline(timeline),
+    `<sub>${[time, ...circumstances, `htfifo-gate ${VERSION}`].join(' · ')}</sub>`,
+  ]
+  return `${blocks.filter(Boolean).join('\n\n')}\n`
 }
 
-/** Shows a result in the log, in an annotation if there is something to do, and in the job summary. */
-export function showResult({ mark, headline, advice, note, table }: Result): void {
-  log(headline) // Of an annotation, the log does not show the title.
-  if (note) log(note)
-  if (advice && isOnGitHub()) {
-    const annotate = mark === '❌' ? core.error : core.warning
-    annotate(advice.split('\n').map(toLine).join('\n'), { title: headline })
-  } else if (advice) log(advice)
-
-  // The toolkit's own way to write the summary is slow to load.
-  const file = process.env.GITHUB_STEP_SUMMARY
-  if (!file) return
-  const parts = [`## ${mark} ${headline}`, advice, note, table].filter(Boolean)
-  try {
-    appendFileSync(file, `${parts.join('\n\n')}\n`)
-  } catch (error) {
-    log(`No job summary: ${(error as Error).message}`)
-  }
+function renderFailingRows({ header, failingRows }: Table): string {
+  if (failingRows.length === 0) return ''
+  const hiddenCount = failingRows.length - MAX_FAILING_ROWS
+  const table = renderTable(header, failingRows.slice(0, MAX_FAILING_ROWS))
+  return hiddenCount > 0 ? `${table}\n\nAnd ${hiddenCount} more in the full table below.` : table
 }
+
+function renderTable(header: string[], rows: Row[]): string {
+  const body = rows.map(({ tone, cells }) => cells.with(1, `${ICONS[tone]} ${cells[1]}`))
+  return [header, header.map(() => '---'), ...body]
+    .map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`)
+    .join('\n')
+}
+
+/** A backslash before a pipe could cancel the escape, so a space separates the two. */
+const escapeCell = (cell: string): string => cell.replaceAll('\\|', '\\ |').replaceAll('|', '\\|')
+
+const renderTimeline = ({ elapsedMs, entries }: Timeline): string =>
+  collapse(`Waited ${formatSeconds(elapsedMs)}`, entries.map((entry) => `- ${entry}`).join('\n'))
+
+const collapse = (title: string, content: string): string =>
+  `<details><summary>${title}</summary>\n\n${content}\n\n</details>`

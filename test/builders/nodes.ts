@@ -1,37 +1,64 @@
 import { isIP } from 'node:net'
-import type { Failure, Health, Member, ProbeResult, RaftMode } from '../../src/model.ts'
+import { NO_HISTORY, recall } from '../../src/policy/history.ts'
 import { decide, evaluate } from '../../src/policy/verdict.ts'
 
-/** The verdict of a single poll. */
-export const verdictOf = (
-  { nodes, members }: { nodes: ProbeResult[]; members: Member[] },
-  mode: RaftMode,
-) => decide(evaluate(nodes, members, mode))
-
-/** How a node differs from one that is ready, and says nothing of its cluster. */
-export interface Changes {
-  machine?: string
-  health?: Partial<Health>
-  members?: Member[]
-  /** Why it names no members. */
-  failure?: Failure
-}
-
-/** A node of the list that is ready, unless the test says otherwise. Its machine has the name of its host. */
-export function listed(address: string, changes: Changes = {}, isListed = true): ProbeResult {
-  const { machine, health, members = [], failure } = changes
+/** The probe result of a listed node. Unless changed, it is ready and its Raft port refuses. */
+export function listed(address, { members = [], ...changes } = {}) {
   const url = new URL(address.includes('//') ? address : `http://${address}`)
   if (!address.includes(':')) url.port = '9324'
+  const failure = { code: 'raft-unavailable', evidence: '50051', cause: { code: 'refused' } }
   return {
     name: '',
     url,
-    isListed,
-    resolvedAddress: machine ?? (isIP(url.hostname) ? url.hostname : undefined),
-    health: { status: 'advertises', capabilities: health ? [] : ['htfifo'], ...health },
-    membership: { members, ...(failure && { failure }) },
-    latencyMs: 1,
+    isListed: true,
+    resolvedAddress: isIP(url.hostname) ? url.hostname : undefined,
+    proxy: undefined,
+    health: { status: 'advertises', capabilities: ['htfifo'] },
+    membership: members.length > 0 ? { members } : { members, failure },
+    latencyMs: 4,
+    ...changes,
   }
 }
 
-/** A node that only the cluster named. */
-export const found = (address: string, changes?: Changes) => listed(address, changes, false)
+/** The probe result of a node that only discovery found. */
+export const discovered = (address, changes) => listed(address, { isListed: false, ...changes })
+
+/** The changes that make a node fail its health probe. */
+export const failing = (status, code, details = {}) => ({
+  health: { status, capabilities: [], failure: { code, ...details } },
+})
+
+export const DOWN = failing('unreachable', 'refused')
+export const TIMED_OUT = failing('timeout', 'response-timeout', { timeoutMs: 3_000 })
+export const OLD = failing('legacy', 'too-old', { evidence: 'htfifo' })
+export const NO_CAPABILITY = failing('missing-capability', 'too-old', { evidence: 'htfifo' })
+export const UNHEALTHY = failing('unhealthy', 'unhealthy', { body: 'starting' })
+export const BAD_GATEWAY = failing('http-error', 'server-error', { evidence: 'HTTP 502' })
+export const OTHER_SERVICE = failing('malformed', 'invalid-body', { body: '<html>' })
+
+/** Members n1, n2 and so on at these hosts. `n3@kv1` sets the ID explicitly. */
+export const membersAt = (...hosts) =>
+  hosts.map((text, index) => {
+    const [host, id = `n${index + 1}`] = text.split('@').reverse()
+    return { id, host }
+  })
+
+/** Has every listed node report the members at these hosts. */
+export const reporting = (hosts, nodes) =>
+  nodes.map((node) =>
+    node.isListed ? { ...node, membership: { members: membersAt(...hosts) } } : node,
+  )
+
+/** The verdict of one poll. */
+export function verdictOf(
+  results,
+  { mode = 'best-effort', queues = [], history = NO_HISTORY } = {},
+) {
+  return decide(
+    evaluate(
+      results.map((result) => recall(history, result)),
+      mode,
+    ),
+    queues,
+  )
+}

@@ -1,86 +1,83 @@
-import { once } from 'node:events'
 import http from 'node:http'
-import type { AddressInfo } from 'node:net'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { json } from 'node:stream/consumers'
+import { expect, test } from 'vitest'
 import { createClient } from '../../src/canary/client.ts'
 import { readCanaryInputs } from '../../src/canary/inputs.ts'
-import { InputReader } from '../../src/inputs/reader.ts'
-import { listed } from '../builders/nodes.ts'
+import { readerOf } from '../builders/inputs.ts'
+import { listen } from '../fakes/listen.ts'
+import { verifySignature } from '../fakes/sigv4.ts'
 
-const read = (given: Record<string, string>) =>
-  readCanaryInputs(new InputReader((name) => given[name] ?? (name === 'peers' ? 'kv1' : '')))
-
-/** Starts a server, and returns how to reach the queue there. */
-async function serve(answer: http.RequestListener, timeout = '20s') {
-  const server = http.createServer(answer).listen(0, '127.0.0.1').unref()
-  await once(server, 'listening')
-  const node = listed(`127.0.0.1:${(server.address() as AddressInfo).port}`)
-  return () => createClient(node, read({ timeout })).sqs
+/** Starts a server, and returns a function that creates a client for it. */
+async function serve(listener, values = {}, path = '') {
+  const peers = `http://127.0.0.1:${await listen(http.createServer(listener))}${path}`
+  const inputs = readCanaryInputs(readerOf({ peers, timeout: '20s', ...values }))
+  return () => createClient(inputs.peers[0], inputs).sqs
 }
 
-test('a call ends in time, however slowly its answer comes, and hangs up', async () => {
-  const { promise: hasHungUp, resolve: hangUp } = Promise.withResolvers<void>()
+test('a call times out and disconnects even if the response keeps trickling in', async () => {
+  const { promise: disconnected, resolve: onDisconnect } = Promise.withResolvers()
   let calls = 0
-  const reach = await serve((_, response) => {
-    if (++calls === 1) {
-      response.end('{}')
-      return
-    }
+  const trickle = (_, response) => {
+    if (++calls === 1) return response.end('{}')
     const timer = setInterval(() => response.write(' '), 10)
-    response.on('close', () => {
-      clearInterval(timer)
-      hangUp()
-    })
-  }, '1s')
-  await reach().listQueues() // The first call takes longer, because it loads parts of the SDK.
-  const failure = { cause: 'late', call: 'ListQueues', evidence: '1 s' }
-  await expect(reach().listQueues()).rejects.toMatchObject({ failure })
-  await hasHungUp
+    response.on('close', () => onDisconnect(clearInterval(timer)))
+  }
+  const connect = await serve(trickle, { timeout: '1s' })
+  await connect().listQueues() // The first call is slower, because it loads parts of the SDK.
+  const failure = { code: 'timeout', call: 'ListQueues', evidence: '1s' }
+  await expect(connect().listQueues()).rejects.toMatchObject({ failure })
+  await disconnected
 })
 
-test('the creation has more time than other calls', async () => {
-  const { promise: isLate, resolve: answer } = Promise.withResolvers<void>()
-  const reach = await serve(async (_, response) => {
-    await isLate
-    response.end('{}')
-  }, '1ms')
-  const creation = reach().createQueue({ QueueName: 'new.fifo' })
-  await expect(reach().listQueues()).rejects.toMatchObject({ failure: { cause: 'late' } })
-  answer()
+test('CreateQueue gets more time than other calls', async () => {
+  const { promise: released, resolve: release } = Promise.withResolvers()
+  const connect = await serve((_, response) => released.then(() => response.end('{}')), {
+    timeout: '1ms',
+  })
+  const creation = connect().createQueue({ QueueName: 'new.fifo' })
+  await expect(connect().listQueues()).rejects.toMatchObject({ failure: { code: 'timeout' } })
+  release()
   await creation
 })
 
-test.each<[string, http.RequestListener, string]>([
-  ['of a load balancer', (_, response) => response.writeHead(502).end('<html>'), 'HTTP 502'],
-  ['that is damaged', (_, response) => response.end('{"MD5OfMessageBody":"0"}'), 'InvalidChecksum'],
-  ['that breaks off', (_, response) => response.destroy(), 'socket hang up'],
-])('an answer %s is none', async (_, answer, evidence) => {
-  const reach = await serve(answer)
-  const call = reach().sendMessage({ QueueUrl: 'http://kv1/new.fifo', MessageBody: 'A1' })
-  await expect(call).rejects.toMatchObject({
+test.each([
+  [
+    "a load balancer's error page",
+    (_, response) => response.writeHead(502).end('<html>'),
+    'HTTP 502',
+  ],
+  [
+    'a wrong checksum',
+    (_, response) => response.end('{"MD5OfMessageBody":"0"}'),
+    'InvalidChecksum',
+  ],
+  ['a connection reset', (_, response) => response.destroy(), 'socket hang up'],
+])('%s is a failed request', async (_, listener, evidence) => {
+  const connect = await serve(listener)
+  await expect(
+    connect().sendMessage({ QueueUrl: 'http://kv1/new.fifo', MessageBody: 'A1' }),
+  ).rejects.toMatchObject({
     failure: {
-      cause: 'unanswered',
+      code: 'request-failed',
       call: 'SendMessage',
       evidence: expect.stringContaining(evidence),
     },
   })
 })
 
-test('cuts long words of elastickv', async () => {
-  const reach = await serve((_, response) => {
-    response.writeHead(500).end(JSON.stringify({ message: 'no '.repeat(1_000) }))
-  })
-  const failure = { cause: 'other', evidence: 'no '.repeat(100) }
-  await expect(reach().listQueues()).rejects.toMatchObject({ failure })
-})
-
-test('signs calls with the key and the region of the inputs, and masks the key', async () => {
-  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
-  onTestFinished(() => write.mockRestore())
-  const key = { 'access-key-id': 'id', 'secret-access-key': 'secret' }
-  const { sqs } = createClient(listed('kv1'), read({ peers: 'kv1', region: 'eu-west-1', ...key }))
-  expect(await sqs.config.region()).toBe('eu-west-1')
-  const accepted = { accessKeyId: 'id', secretAccessKey: 'secret' }
-  expect(await sqs.config.credentials()).toMatchObject(accepted)
-  expect(write.mock.calls.flat()).toEqual(['::add-mask::id\n', '::add-mask::secret\n'])
+test.each(['/', '/kv01/'])('a call to the path %s is signed for the path /', async (path) => {
+  const listener = async (request, response) => {
+    const key = { id: 'id', secret: 'secret', region: 'eu-west-1' }
+    const [status, body] = verifySignature(request, await json(request), key) ?? [
+      200,
+      { QueueUrls: [request.url] },
+    ]
+    response.writeHead(status).end(JSON.stringify(body))
+  }
+  const connect = await serve(
+    listener,
+    { 'access-key-id': 'id', 'secret-access-key': 'secret', region: 'eu-west-1' },
+    path,
+  )
+  expect(await connect().listQueues()).toMatchObject({ QueueUrls: [path] })
 })

@@ -2,27 +2,26 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { readCanaryInputs } from '../../src/canary/inputs.ts'
-import { InputReader } from '../../src/inputs/reader.ts'
+import { readerOf } from '../builders/inputs.ts'
 
-const read = (given: Record<string, string>) =>
-  readCanaryInputs(new InputReader((name) => given[name] ?? ''))
+const read = (values) => readCanaryInputs(readerOf({ ...values, peers: 'kv1' }))
 
-const defaultsIn = (file: string): Record<string, string | undefined> => {
+function defaultsIn(file) {
   const { inputs } = parse(readFileSync(file, 'utf8'))
-  return Object.fromEntries(
-    Object.entries<{ default?: string }>(inputs).map(([name, input]) => [name, input.default]),
-  )
+  return Object.fromEntries(Object.entries(inputs).map(([name, input]) => [name, input.default]))
 }
 
-test('has every input of the gate but queues, with its default', () => {
+test('the canary has every input of the gate except queues, with the same default', () => {
   const { queues: _, ...shared } = defaultsIn('action.yml')
   expect(defaultsIn('canary/action.yml')).toMatchObject(shared)
 })
 
-test('an empty input means its default', () => {
-  const { peers: _, ...defaults } = defaultsIn('canary/action.yml')
-  const given = Object.entries(defaults).map(([name, value]) => [name, value ?? ''])
-  expect(read({ peers: 'kv1' })).toEqual(read({ peers: 'kv1', ...Object.fromEntries(given) }))
+test('an empty input means the default in action.yml', () => {
+  expect(read({})).toEqual(read(defaultsIn('canary/action.yml')))
+})
+
+test.each(['access-key-id', 'secret-access-key'])('%s alone is accepted, as released', (name) => {
+  expect(read({ [name]: 'any' }).credentials).toBeUndefined()
 })
 
 test.each([
@@ -35,6 +34,6 @@ test.each([
   ['partitions', '1'],
   ['partitions', '44'],
   ['region', 'eu west'],
-])('says that %s cannot be "%s"', (name, value) => {
-  expect(() => read({ peers: 'kv1', [name]: value })).toThrow(`${name}: found "${value}"`)
+])('%s: %s is an error', (name, value) => {
+  expect(() => read({ [name]: value })).toThrow(`${name}: found "${value}"`)
 })

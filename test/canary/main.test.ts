@@ -4,36 +4,36 @@ import { runAction } from '../fakes/runner.ts'
 import { FakeSqsCluster } from '../fakes/sqs-cluster.ts'
 import { formatRun } from '../helpers/format-run.ts'
 
-test.concurrent('proves a cluster that serves', async ({ expect }) => {
+test.concurrent('passes on a working cluster', async ({ expect }) => {
   const nodes = { host: '127.0.0.1' }
   const cluster = await startCluster(['ready', 'ready', 'ready'], nodes, new FakeSqsCluster())
   const inputs = {
-    // This machine as well, but the rules for proxies make no exception for it.
+    // The proxy rules exempt 127.0.0.1, but not 0.0.0.0.
     peers: cluster.peers.replaceAll('127.0.0.1', '0.0.0.0'),
     'raft-port': 'none',
     'access-key-id': 'masked',
     'secret-access-key': 'hidden',
   }
-  // These are for other calls than those of the canary.
+  // None of these may affect the canary.
   const settings = {
     http_proxy: 'http://127.0.0.1:1',
     AWS_USE_FIPS_ENDPOINT: 'true',
     AWS_USE_DUALSTACK_ENDPOINT: 'true',
   }
   const run = await runAction('canary', inputs, settings)
-  // The nodes share a host, and have another port in each run.
+  // The nodes share a host, and get different ports in each run.
   const stablePage = formatRun(run, cluster).replace(/n(\d) \(0.0.0.0:\d+\)/g, 'n$1 (kv0$1:9324)')
   await expect(stablePage).toMatchFileSnapshot('../snapshots/canary-passed.md')
 })
 
-test.concurrent('tells what failed, in the words of the cluster', async ({ expect }) => {
+test.concurrent('names the step that failed, and quotes the error', async ({ expect }) => {
   const cluster = await startCluster(['ready', 'ready', 'ready'], {}, new FakeSqsCluster())
   cluster.before = (call) => call === 'ReceiveMessage' && 'a | `b`\n##[error]c'
   const run = await runAction('canary', cluster.inputs)
   await expect(formatRun(run, cluster)).toMatchFileSnapshot('../snapshots/canary-failed.md')
 })
 
-test.concurrent('shows why the gate is closed, and creates nothing', async ({ expect }) => {
+test.concurrent('creates nothing if the gate fails', async ({ expect }) => {
   const cluster = await startCluster(['ready', 'old'], {}, new FakeSqsCluster())
   const calls = new Set<string>()
   cluster.before = (call) => void calls.add(call)
@@ -43,7 +43,9 @@ test.concurrent('shows why the gate is closed, and creates nothing', async ({ ex
   expect([...calls].sort()).toEqual(['Configuration', 'sqs_health'])
 })
 
-test.concurrent('proves nothing if it is cancelled, even in its last call', async ({ expect }) => {
+test.concurrent('proves nothing if it is canceled, even during its last call', async ({
+  expect,
+}) => {
   const cluster = await startCluster(['ready'], {}, new FakeSqsCluster())
   const run = await runAction('canary', cluster.inputs, {}, (child) => {
     let isDeleted = false
@@ -54,4 +56,18 @@ test.concurrent('proves nothing if it is cancelled, even in its last call', asyn
     }
   })
   expect([run.exitCode, run.outputs]).toEqual([1, { proven: 'false' }])
+})
+
+test.concurrent('with `wait`, it waits for a leader before it touches any queue', async ({
+  expect,
+}) => {
+  const cluster = await startCluster(['ready'], {}, new FakeSqsCluster())
+  const rejections = ['leader proxy error: EOF', 'no raft leader currently available']
+  cluster.before = (call, _, input) => {
+    // Only the wait for a leader lists queues without a prefix.
+    if (call === 'ListQueues' && !input.QueueNamePrefix) return rejections.pop()
+    return call === 'CreateQueue' && rejections[0]
+  }
+  const { outputs, log } = await runAction('canary', { ...cluster.inputs, wait: '1m' })
+  expect(outputs, log).toEqual({ proven: 'true' })
 })

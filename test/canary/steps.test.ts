@@ -1,35 +1,26 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { Failure } from '../../src/canary/failures.ts'
+import { expect, test } from 'vitest'
 import { readCanaryInputs } from '../../src/canary/inputs.ts'
-import { nameMessages } from '../../src/canary/operations.ts'
-import { type Limits, runSteps } from '../../src/canary/steps.ts'
-import { InputReader } from '../../src/inputs/reader.ts'
-import { pollCluster } from '../../src/poll.ts'
-import { sendDirectly } from '../../src/probe/http.ts'
+import { createMessages } from '../../src/canary/operations.ts'
+import { runSteps } from '../../src/canary/steps.ts'
+import { readerOf } from '../builders/inputs.ts'
 import { startCluster } from '../fakes/cluster.ts'
 import { FakeSqsCluster } from '../fakes/sqs-cluster.ts'
 
-// The steps write to the log.
-beforeAll(() => vi.spyOn(process.stdout, 'write').mockReturnValue(true))
-afterAll(() => vi.restoreAllMocks())
-
-/** Starts three nodes that serve, apart from the given changes. */
+/** Starts three working nodes, with the given overrides. */
 const start = async (changes: Partial<FakeSqsCluster> = {}) =>
   Object.assign(await startCluster(['ready', 'ready', 'ready'], {}, new FakeSqsCluster()), changes)
 
-/** Runs the canary, and returns why its steps failed, and what is left. */
-async function tryCluster(
-  cluster: FakeSqsCluster,
-  limits: Partial<Limits> = {},
-  signal = new AbortController().signal,
-) {
-  // No machine is too slow for this time limit.
-  const given: Record<string, unknown> = { ...cluster.inputs, timeout: '20s', partitions: 2 }
-  const inputs = readCanaryInputs(new InputReader((name) => `${given[name] ?? ''}`))
-  const gate = await pollCluster(inputs, sendDirectly)
-  const allLimits = { leaderDeadline: 0, deletionMs: 10_000, ...limits }
-  const { steps, queueIs } = await runSteps(gate, inputs, allLimits, signal)
-  return { failures: steps.flatMap(({ failure }) => failure ?? []), queueIs }
+/** Runs the steps, and returns their failures and the fate of the queue. */
+async function run(cluster, options = {}) {
+  const values = { ...cluster.inputs, peers: 'n1=127.0.0.2, n2=127.0.0.3, n3=127.0.0.4' }
+  const inputs = readCanaryInputs(readerOf({ ...values, timeout: '20s', partitions: 2 }))
+  const defaults = {
+    leaderDeadline: 0,
+    deletionRetryMs: 10_000,
+    signal: new AbortController().signal,
+  }
+  const { steps, queue } = await runSteps(inputs.peers, inputs, { ...defaults, ...options })
+  return { failures: steps.flatMap(({ failure }) => failure ?? []), queue }
 }
 
 const queueWith = (Tags: object) => ({
@@ -39,7 +30,7 @@ const queueWith = (Tags: object) => ({
   messages: [],
 })
 
-// This one takes longest, so it comes first.
+// The slowest test goes first.
 test.concurrent('the queue is deleted through any node, even if the others fail or hang', async () => {
   let hasHung = false
   const cluster = await start({
@@ -51,15 +42,15 @@ test.concurrent('the queue is deleted through any node, even if the others fail 
       return new Promise(() => undefined)
     },
   })
-  expect(await tryCluster(cluster)).toEqual({ failures: [], queueIs: 'deleted' })
+  expect(await run(cluster)).toEqual({ failures: [], queue: 'deleted' })
   expect(cluster.queue).toBeUndefined()
 })
 
-const ORDER = 'sent A1,A2,A3,B1,B2,B3, received '
+const SENT = 'sent A1,A2,A3,B1,B2,B3, received '
 
-test.concurrent.each<[string, Partial<FakeSqsCluster>, Partial<Failure>]>([
+test.concurrent.each<[string, Partial<FakeSqsCluster>, object]>([
   [
-    'the queue is created, and an error comes back',
+    'CreateQueue creates the queue but returns an error',
     {
       before(call, _, input) {
         if (call !== 'CreateQueue' || !input) return
@@ -67,30 +58,30 @@ test.concurrent.each<[string, Partial<FakeSqsCluster>, Partial<Failure>]>([
         return 'no'
       },
     },
-    { cause: 'other', call: 'CreateQueue', evidence: 'no' },
+    { code: 'other', call: 'CreateQueue', evidence: 'no' },
   ],
   [
-    'one node has another number of partitions',
+    'one node reports a different partition count',
     {
       before(call, node) {
         if (`${call} ${node}` === 'GetQueueAttributes n3' && this.queue)
           this.queue.Attributes = { PartitionCount: '1' }
       },
     },
-    { cause: 'disturbed', call: 'GetQueueAttributes', evidence: 'PartitionCount: 1' },
+    { code: 'queue-changed', call: 'GetQueueAttributes', evidence: 'PartitionCount: 1' },
   ],
   [
-    'one call is refused',
+    'a single call fails',
     {
       before(call, node) {
         if (`${call} ${node}` !== 'SendMessage n3') return
-        this.before = () => undefined // A second attempt would hide it.
+        this.before = () => undefined // A retry would hide the failure.
         return 'no'
       },
     },
     {
-      cause: 'other',
-      node: expect.objectContaining({ raftId: 'n3' }),
+      code: 'other',
+      node: expect.objectContaining({ name: 'n3' }),
       call: 'SendMessage',
       evidence: 'no',
     },
@@ -98,41 +89,41 @@ test.concurrent.each<[string, Partial<FakeSqsCluster>, Partial<Failure>]>([
   [
     'a message is lost',
     { deliver: (all) => all.filter((one) => one !== 'B3') },
-    { cause: 'wrong-messages', evidence: `${ORDER}A1,A2,A3,B1,B2` },
+    { code: 'wrong-messages', evidence: `${SENT}A1,A2,A3,B1,B2` },
   ],
   [
-    'messages come in the wrong order',
+    'messages arrive out of order',
     { deliver: (all) => all.toReversed() },
-    { cause: 'wrong-messages', evidence: `${ORDER}A3,A2,A1,B3,B2,B1` },
+    { code: 'wrong-messages', evidence: `${SENT}A3,A2,A1,B3,B2,B1` },
   ],
   [
-    'what is sent twice arrives twice',
+    'deduplication does not work',
     { isNew: () => true },
-    { cause: 'wrong-messages', evidence: `${ORDER}A1,A1,A2,A2,A3,A3,B1,B1,B2,B2,B3,B3` },
+    { code: 'wrong-messages', evidence: `${SENT}A1,A1,A2,A2,A3,A3,B1,B1,B2,B2,B3,B3` },
   ],
   [
-    'a message comes again for ever',
+    'a message is redelivered forever',
     { deliver: (all) => (all.length > 0 ? all : ['B3']) },
-    { cause: 'wrong-messages', evidence: `${ORDER}A1,A2,A3,B1,B2,B3,B3,B3,B3,B3,B3,B3,B3` },
+    { code: 'wrong-messages', evidence: `${SENT}A1,A2,A3,B1,B2,B3,B3,B3,B3,B3,B3,B3,B3` },
   ],
-])('not proven if %s, and the queue is deleted', async (_, changes, failure) => {
+])('fails and deletes the queue if %s', async (_, changes, failure) => {
   const cluster = await start(changes)
-  const { failures, queueIs } = await tryCluster(cluster)
+  const { failures, queue } = await run(cluster)
   expect(failures).toEqual([expect.objectContaining(failure)])
-  expect([queueIs, cluster.queue]).toEqual(['deleted', undefined])
+  expect([queue, cluster.queue]).toEqual(['deleted', undefined])
 })
 
 test.concurrent.each([
-  ['CreateQueue', 'perhaps there'],
+  ['CreateQueue', 'may-remain'],
   ['SendMessage', 'deleted'],
-])('the queue is deleted if the run is cancelled in %s', async (due, left) => {
-  const end = new AbortController()
+])('the queue is deleted if the run is canceled during %s', async (canceledCall, fate) => {
+  const controller = new AbortController()
   const { promise: isDone, resolve: finish } = Promise.withResolvers<void>()
   const cluster = await start({
     before(call, _, input) {
-      if (call !== due || !input) return
-      end.abort()
-      // The cluster does the work a moment later, but never answers: only the signal can end the call.
+      if (call !== canceledCall || !input) return
+      controller.abort()
+      // The call takes effect a moment later but never returns, so only the signal can end it.
       setTimeout(() => {
         this.answer?.(call, input)
         finish()
@@ -140,59 +131,46 @@ test.concurrent.each([
       return new Promise(() => undefined)
     },
   })
-  const { failures, queueIs } = await tryCluster(cluster, {}, end.signal)
+  const { failures, queue } = await run(cluster, { signal: controller.signal })
   await isDone
-  expect(failures).toEqual([{ cause: 'cancelled', call: due, evidence: '' }])
-  expect([queueIs, cluster.queue]).toEqual([left, undefined])
+  expect(failures).toEqual([{ code: 'canceled', call: canceledCall }])
+  expect([queue, cluster.queue]).toEqual([fate, undefined])
 })
 
-test.concurrent('creates no queue if the run is cancelled before', async () => {
-  const end = new AbortController()
+test.concurrent('creates no queue if the run is canceled while waiting for a leader', async () => {
+  const controller = new AbortController()
   const calls = new Set<string>()
   const cluster = await start({
     before(call, _, input) {
       calls.add(call)
-      // Only the search for a leader asks for all queues.
+      // Only the wait for a leader lists queues without a prefix.
       if (call !== 'ListQueues' || input?.QueueNamePrefix) return
-      end.abort()
+      controller.abort()
       return 'no raft leader currently available'
     },
   })
-  const limits = { leaderDeadline: Number.POSITIVE_INFINITY }
-  const { failures, queueIs } = await tryCluster(cluster, limits, end.signal)
-  expect(failures).toEqual([{ cause: 'cancelled', evidence: '' }])
-  expect(queueIs).toBe('deleted')
+  const { failures, queue } = await run(cluster, {
+    leaderDeadline: Infinity,
+    signal: controller.signal,
+  })
+  expect(failures).toEqual([{ code: 'canceled' }])
+  expect(queue).toBe('deleted')
   expect(calls).not.toContain('CreateQueue')
 })
 
-test.concurrent('a cluster has until the end of the wait to elect a leader', async () => {
-  const refusals = ['leader proxy error: EOF', 'no raft leader currently available']
-  let isTooEarly = false
-  const cluster = await start({
-    before(call, _, input) {
-      // Only the search for a leader asks for all queues.
-      if (input?.QueueNamePrefix) isTooEarly ||= refusals.length > 0
-      else if (call === 'ListQueues') return refusals.pop()
-      return
-    },
-  })
-  const { failures } = await tryCluster(cluster, { leaderDeadline: Number.POSITIVE_INFINITY })
-  expect([failures, isTooEarly]).toEqual([[], false])
-})
-
-test.concurrent('proven with a queue like those that need the gate', async () => {
+test.concurrent('uses a tagged, partitioned FIFO queue and one group per partition', async () => {
   const groups = new Set<string>()
-  let queue: FakeSqsCluster['queue']
+  let created: unknown
   const cluster = await start({
     before(call, _, input) {
       if (call !== 'SendMessage' || !input) return
       groups.add(input.MessageGroupId)
-      queue = this.queue
+      created = this.queue
     },
   })
-  expect(await tryCluster(cluster)).toEqual({ failures: [], queueIs: 'deleted' })
+  expect(await run(cluster)).toEqual({ failures: [], queue: 'deleted' })
   expect([...groups]).toEqual(['A', 'B'])
-  expect(queue).toMatchObject({
+  expect(created).toMatchObject({
     name: 'htfifo-canary.fifo',
     Attributes: {
       FifoQueue: 'true',
@@ -205,72 +183,76 @@ test.concurrent('proven with a queue like those that need the gate', async () =>
   })
 })
 
-test.concurrent('proven if a slow node finds messages only when it may wait', async () => {
+test.concurrent('passes if a slow node returns messages only with long polling', async () => {
   const cluster = await start({
     before(call, _, input) {
       if (call === 'ReceiveMessage') this.deliver = (all) => (input?.WaitTimeSeconds ? all : [])
     },
   })
-  expect(await tryCluster(cluster)).toEqual({ failures: [], queueIs: 'deleted' })
+  expect(await run(cluster)).toEqual({ failures: [], queue: 'deleted' })
 })
 
-test.concurrent('deletes what an earlier canary left, also during an election', async () => {
-  const refusals = Array(3).fill('no raft leader currently available')
+test.concurrent('deletes a queue left by an earlier canary, even during a leader election', async () => {
+  const rejections = Array(3).fill('no raft leader currently available')
   const cluster = await start({
     queue: queueWith({ 'htfifo-canary': 'true' }),
-    before: (call) => call === 'ListQueues' && refusals.pop(),
+    before: (call) => call === 'ListQueues' && rejections.pop(),
   })
-  expect(await tryCluster(cluster)).toEqual({ failures: [], queueIs: 'deleted' })
+  expect(await run(cluster)).toEqual({ failures: [], queue: 'deleted' })
 })
 
-test.concurrent('never touches a queue that no canary made', async () => {
-  const queue = queueWith({ team: 'orders' })
+test.concurrent('never touches a queue that no canary created', async () => {
   const calls = new Set<string>()
-  const cluster = await start({ queue, before: (call) => void calls.add(call) })
-  const { failures, queueIs } = await tryCluster(cluster, { deletionMs: 0 })
-  expect(failures).toMatchObject([{ cause: 'foreign-queue' }])
-  expect(queueIs).toBe('not created')
-  expect([...calls].sort()).toEqual(['Configuration', 'ListQueueTags', 'ListQueues', 'sqs_health'])
+  const cluster = await start({
+    queue: queueWith({ team: 'orders' }),
+    before: (call) => void calls.add(call),
+  })
+  const { failures, queue } = await run(cluster, { deletionRetryMs: 0 })
+  expect(failures).toMatchObject([{ code: 'foreign-queue' }])
+  expect(queue).toBe('not-created')
+  expect([...calls].sort()).toEqual(['ListQueueTags', 'ListQueues'])
 })
 
-test.concurrent('says so if the queue may be left behind, although one node does not list it', async () => {
+test.concurrent('the queue may remain if deletion fails, even though one node does not list it', async () => {
   const cluster = await start({
     before: (call) => call === 'DeleteQueue' && 'no',
-    async serve(request, response, node, health) {
+    async serve(request, response, node) {
       if (node === 'n1' && request.headers['x-amz-target'] === 'AmazonSQS.ListQueues')
         response.end('{}')
-      else await FakeSqsCluster.prototype.serve.call(this, request, response, node, health)
+      else await FakeSqsCluster.prototype.serve.call(this, request, response, node)
     },
   })
-  const { failures, queueIs } = await tryCluster(cluster, { deletionMs: 0 })
-  expect(failures).toMatchObject([{ cause: 'other', call: 'DeleteQueue', evidence: 'no' }])
-  expect(queueIs).toBe('perhaps there')
+  const { failures, queue } = await run(cluster, { deletionRetryMs: 0 })
+  expect(failures).toMatchObject([{ code: 'other', call: 'DeleteQueue', evidence: 'no' }])
+  expect(queue).toBe('may-remain')
 })
 
-test.concurrent('says so if the cluster still lists the queue after its deletion', async () => {
+test.concurrent('the queue may remain if the cluster still lists it after deletion', async () => {
   const cluster = await start({
     answer(call, input) {
       return call === 'DeleteQueue' ? {} : FakeSqsCluster.prototype.answer.call(this, call, input)
     },
   })
-  const { failures, queueIs } = await tryCluster(cluster, { deletionMs: 100 })
-  expect(failures).toMatchObject([{ cause: 'other', call: 'DeleteQueue' }])
-  expect(queueIs).toBe('perhaps there')
+  const { failures, queue } = await run(cluster, { deletionRetryMs: 100 })
+  expect(failures).toMatchObject([{ code: 'other', call: 'DeleteQueue' }])
+  expect(queue).toBe('may-remain')
 })
 
-test.concurrent('creates nothing if no node lists its queues', async () => {
-  const cluster = await start({ before: (call) => call === 'ListQueues' && 'unknown access key' })
-  const { failures, queueIs } = await tryCluster(cluster, { deletionMs: 0 })
-  expect(failures).toMatchObject([{ cause: 'key', call: 'ListQueues' }])
-  expect(queueIs).toBe('not created')
+test.concurrent("creates nothing if no node can list queues, and reports the leader's error", async () => {
+  const cluster = await start({
+    before: (_, node) => (node === 'n3' ? 'unknown access key' : 'leader address not found'),
+  })
+  const { failures, queue } = await run(cluster, { deletionRetryMs: 0 })
+  expect(failures).toMatchObject([{ code: 'unauthorized', call: 'ListQueues' }])
+  expect(queue).toBe('not-created')
 })
 
 test('32 partitions have three messages each', () => {
   const counts = Array(32).fill(0)
-  for (const message of nameMessages(32)) counts[fnv1a(message.charAt(0)) % 32]++
+  for (const message of createMessages(32)) counts[fnv1a(message.charAt(0)) % 32]++
   expect(counts).toEqual(Array(32).fill(3))
 })
 
-/** How elastickv finds the partition of a message group. */
+/** The hash with which elastickv assigns a message group to a partition. */
 const fnv1a = (text: string) =>
   Buffer.from(text).reduce((hash, byte) => Math.imul(hash ^ byte, 0x01000193) >>> 0, 0x811c9dc5)

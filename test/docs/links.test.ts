@@ -1,13 +1,12 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { FAILURES } from '../../src/canary/failures.ts'
-import { MEMBERSHIP_MESSAGES, MESSAGES } from '../../src/report/messages.ts'
+import { RUNBOOK_SECTIONS } from '../../src/report/context.ts'
 
-/** Reads a page without its blocks of code, where a # begins a comment. */
+/** Reads a page without its code blocks, where # starts a comment. */
 const readPage = (file: string) => readFileSync(file, 'utf8').replace(/^ *```.*?^ *```$/gms, '')
 
-/** Finds the anchors of a page: those that it names itself, and those that GitHub gives to its headings. */
+/** Returns a page's explicit anchors, and those that GitHub generates for headings. */
 function findAnchors(file: string): string[] {
   const named = [...readPage(file).matchAll(/<a name="([^"]+)">/g)].map(([, name = '']) => name)
   const headings = [...readPage(file).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
@@ -16,7 +15,7 @@ function findAnchors(file: string): string[] {
       .replace(/[^\p{L}\p{M}\p{N}\p{Pc} -]/gu, '')
       .replaceAll(' ', '-'),
   )
-  // The second heading with the same words ends with -1.
+  // GitHub appends -1 to the second of two identical headings.
   const numbered = headings.map((heading, index) => {
     const before = headings.slice(0, index).filter((other) => other === heading).length
     return before > 0 ? `${heading}-${before}` : heading
@@ -25,7 +24,7 @@ function findAnchors(file: string): string[] {
 }
 
 test.each(globSync(['*.md', 'canary/*.md', 'docs/*.md', 'examples/*.md']))(
-  'each link of %s leads to a file, and to a heading in it',
+  'every relative link in %s resolves',
   (page) => {
     const links = [...readPage(page).matchAll(/\]\((?!https:)([^)#]*)#?([^)]*)\)/g)]
     const broken = links.filter(([, path = '', anchor = '']) => {
@@ -36,30 +35,11 @@ test.each(globSync(['*.md', 'canary/*.md', 'docs/*.md', 'examples/*.md']))(
   },
 )
 
-test('the README still has the places that people have linked', () => {
+test('the README keeps the anchors that earlier releases linked to', () => {
   const linked = ['raft-port', 'canary', 'block-pull-requests']
   expect(findAnchors('README.md')).toEqual(expect.arrayContaining(linked))
 })
 
-test('the runbook has each section that the actions link to, in this version or an older one', () => {
-  // Released versions keep their links. So add new sections here, but never remove or rename one.
-  const released = [
-    'a-node-is-too-old',
-    'a-node-is-down',
-    'restart-or-upgrade-nodes',
-    'a-node-is-not-in-the-cluster',
-    'elastickv-refuses-to-create-the-queue',
-    'a-queue-loses-or-repeats-messages',
-  ]
-  const causes = [
-    ...Object.values(MESSAGES),
-    ...Object.values(MEMBERSHIP_MESSAGES),
-    ...Object.values(FAILURES),
-  ]
-  const linked = causes.flatMap(({ first }) =>
-    [...first.matchAll(/\{runbook\}#([\w-]+)/g)].map(([, anchor]) => anchor),
-  )
-  expect(linked).toContain('a-node-is-down')
-  expect(released).toEqual(expect.arrayContaining(linked))
-  expect(findAnchors('RUNBOOK.md')).toEqual(expect.arrayContaining(released))
+test('the runbook has every section that a release links to', () => {
+  expect(findAnchors('RUNBOOK.md')).toEqual(expect.arrayContaining([...RUNBOOK_SECTIONS]))
 })

@@ -1,42 +1,49 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import http2 from 'node:http2'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { onTestFinished, vi } from 'vitest'
-import { field, frame } from '../fakes/cluster.ts'
+import { field, frame } from '../fakes/grpc.ts'
 
-/** Where n1, n2 and so on are, all with the ports of production. The first three found the cluster. */
+/** The binary to test, and optionally one that predates the capability list. */
+export const { ELASTICKV = '', ELASTICKV_OLD = '' } = process.env
+
+/** The hosts of n1, n2 and so on, all on the default ports. The first three bootstrap the cluster. */
 export const HOSTS = ['127.0.0.2', '127.0.0.3', '127.0.0.4', '127.0.0.5']
-const FOUNDERS = HOSTS.slice(0, 3)
-const PATIENCE = { timeout: 60_000, interval: 200 }
+export const VOTERS = HOSTS.slice(0, 3)
+const POLLING = { timeout: 60_000, interval: 200 }
 
-type Flags = Record<string, string>
+/** Formats a Raft group's members for a flag. */
+export const formatMembers = (hosts, separator, port) =>
+  hosts.map((host, n) => `n${n + 1}${separator}${host}:${port}`).join()
 
-/** Starts a real cluster for the duration of a test: a node for each binary of elastickv. */
+export const BOOTSTRAP = { raftBootstrapMembers: formatMembers(VOTERS, '=', 50_051) }
+
+/** Starts three nodes until the test ends. Returns a function for each that kills it. */
 export async function startRealCluster(
-  binaries: string[],
-  flags: Flags = { raftBootstrapMembers: members(FOUNDERS, '=', 50_051) },
+  flags = BOOTSTRAP,
+  binaries = [ELASTICKV, ELASTICKV, ELASTICKV],
 ) {
   const nodes = await Promise.all(binaries.map((binary, index) => startNode(binary, index, flags)))
   await findLeader(50_051)
   return nodes
 }
 
-/** Starts a node on an empty disk, and waits until it serves. Kill it with the function that comes back. */
-export async function startNode(binary: string, index: number, flags: Flags) {
-  const host = HOSTS[index] ?? ''
-  const folder = await mkdtemp(join(tmpdir(), 'elastickv-'))
-  const all: Flags = {
+/** Starts a node on an empty data directory, and waits until it serves SQS. */
+export async function startNode(binary, index, flags) {
+  const host = HOSTS[index]
+  const routes = VOTERS.flatMap((host) =>
+    [50_051, 50_061].map((port) => `${host}:${port}=${host}:9324`),
+  )
+  const allFlags = {
     raftId: `n${index + 1}`,
-    raftDataDir: folder,
+    raftDataDir: await createTemporaryDirectory(),
     address: `${host}:50051`,
     sqsAddress: `${host}:9324`,
-    raftSqsMap: FOUNDERS.flatMap((host) =>
-      [50_051, 50_061].map((port) => `${host}:${port}=${host}:9324`),
-    ).join(),
+    raftSqsMap: routes.join(),
     // The other listeners are not needed.
     redisAddress: `${host}:0`,
     dynamoAddress: `${host}:0`,
@@ -44,65 +51,73 @@ export async function startNode(binary: string, index: number, flags: Flags) {
     pprofAddress: '',
     ...flags,
   }
-  const words = Object.entries(all).map(([name, value]) => `--${name}=${value}`)
-  const child = spawn(
-    binary,
-    words.map((word) => word.replaceAll('HOST', host)),
-    { stdio: 'ignore' },
+  const args = Object.entries(allFlags).map(
+    ([name, value]) => `--${name}=${value.replaceAll('HOST', host)}`,
   )
-  const exit = once(child, 'exit')
+  const child = spawn(binary, args, { stdio: 'ignore' })
+  const exited = once(child, 'exit')
   const kill = async () => {
     child.kill('SIGKILL')
-    await exit
-    await rm(folder, { recursive: true, force: true })
+    await exited
   }
   onTestFinished(kill)
-  await vi.waitFor(() => fetch(`http://${host}:9324/sqs_health`), PATIENCE)
+  await vi.waitFor(() => fetch(`http://${host}:9324/sqs_health`), POLLING)
   return kill
 }
 
-/** The members of a Raft group, as the flags want them. */
-export const members = (hosts: string[], sign: string, port: number): string =>
-  hosts.map((host, index) => `n${index + 1}${sign}${host}:${port}`).join()
+export const KEY = { 'access-key-id': 'test-id', 'secret-access-key': 'test-secret' }
 
-/** Makes a node the leader of a group. */
-export const lead = (index: number, port: number): Promise<void> =>
+/** Returns the flag that makes a node require `KEY`. */
+export async function requireAuthentication() {
+  const file = join(await createTemporaryDirectory(), 'credentials.json')
+  const credentials = [
+    { access_key_id: KEY['access-key-id'], secret_access_key: KEY['secret-access-key'] },
+  ]
+  await writeFile(file, JSON.stringify({ credentials }))
+  return { sqsCredentialsFile: file }
+}
+
+async function createTemporaryDirectory() {
+  const directory = await mkdtemp(join(tmpdir(), 'elastickv-'))
+  onTestFinished(() => rm(directory, { recursive: true, force: true }))
+  return directory
+}
+
+/** Transfers a group's leadership to a node. */
+export const makeLeader = (index, port = 50_051) =>
   vi.waitFor(async () => {
     if ((await findLeader(port)) === index) return
-    await administer('TransferLeadership', index, port)
-    throw new Error(`n${index + 1} does not lead on port ${port}`)
-  }, PATIENCE)
+    await callLeader('TransferLeadership', index, port)
+    throw new Error(`n${index + 1} is not the leader on port ${port}`)
+  }, POLLING)
 
-/** Asks the leader of a group to do something with a node. */
-export async function administer(method: string, index: number, port: number) {
-  const leader = HOSTS[await findLeader(port)] ?? ''
+/** Calls a RaftAdmin method on a group's leader, with a node as its target. */
+export async function callLeader(method, index, port = 50_051) {
+  const leader = HOSTS[await findLeader(port)]
   await call(method, leader, port, field(1, `n${index + 1}`), field(2, `${HOSTS[index]}:${port}`))
 }
 
-/** Waits until the founders agree on the leader of a group. */
-const findLeader = (port: number): Promise<number> =>
+/** Waits until the voters agree on a group's leader, and returns its index. */
+const findLeader = (port) =>
   vi.waitFor(async () => {
-    const answers = await Promise.all(FOUNDERS.map((host) => call('Status', host, port)))
-    const leaders = new Set(
-      answers.map((answer) => HOSTS.findIndex((host) => answer.includes(`${host}:${port}`))),
+    const responses = await Promise.all(VOTERS.map((host) => call('Status', host, port)))
+    const [leader, ...others] = new Set(
+      responses.map((response) => HOSTS.findIndex((host) => response.includes(`${host}:${port}`))),
     )
-    const [leader = -1, ...others] = leaders
     if (leader < 0 || others.length > 0) throw new Error(`no leader on port ${port}`)
     return leader
-  }, PATIENCE)
+  }, POLLING)
 
-/** Calls a method of a Raft listener. */
-async function call(method: string, host: string, port: number, ...fields: Buffer[]) {
+async function call(method, host, port, ...fields) {
   const session = http2.connect(`http://${host}:${port}`)
   session.on('error', () => undefined) // The stream fails with the same error.
-  const stream = session.request({
+  const headers = {
     ':method': 'POST',
     ':path': `/RaftAdmin/${method}`,
     'content-type': 'application/grpc',
-  })
-  stream.end(frame(...fields))
+  }
   try {
-    return await buffer(stream)
+    return await buffer(session.request(headers).end(frame(...fields)))
   } finally {
     session.destroy()
   }

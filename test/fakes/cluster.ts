@@ -1,141 +1,109 @@
-import { once } from 'node:events'
 import http from 'node:http'
 import http2 from 'node:http2'
-import type { AddressInfo } from 'node:net'
+import type { Server } from 'node:net'
 import { buffer } from 'node:stream/consumers'
+import type { Member } from '../../src/model.ts'
+import { encodeMembers, frame } from './grpc.ts'
+import { listen } from './listen.ts'
 
-/** What a node answers on /sqs_health, by the generation of its binary. */
+/** The body of /sqs_health in each state. A node that is `down` resets the connection instead. */
 const HEALTH = {
   old: 'ok\n',
   empty: '{"status":"ok","capabilities":[]}\n',
   ready: '{"status":"ok","capabilities":["htfifo"]}\n',
+  unhealthy: '{"status":"starting","capabilities":["htfifo"]}\n',
+  down: '',
 }
 
-interface Member {
-  id: string
-  host: string
-}
+export type NodeState = keyof typeof HEALTH
 
-/** Why a call fails, or nothing if it succeeds. A promise delays the call. */
-export type Refusal = string | false | undefined
+/** An error message that fails a call, or nothing to let it succeed. */
+export type Rejection = string | false | undefined
 
-/** A cluster on the loopback: n1 at 127.0.0.2, n2 at 127.0.0.3 and so on. Replace its methods. */
+/** A fake cluster: n1 at 127.0.0.2, n2 at 127.0.0.3 and so on. Tests override its hooks. */
 export class FakeCluster {
-  /** The nodes that an action is told of. One is enough, because it knows the others. */
+  /** One node is enough, because it reports the others. */
   peers = 'n1=127.0.0.2'
   port = 0
   raftPort = 0
+  /** The current state of each node, by Raft ID. */
+  states: Record<string, NodeState> = {}
 
-  /** For an action that is to ask this cluster. */
+  /** The inputs that point an action at this cluster. */
   get inputs() {
     return { peers: this.peers, 'default-port': this.port, 'raft-port': this.raftPort }
   }
 
-  /** Comes before each call, which is sqs_health or Configuration. */
-  before(_call: string, _node: string): Refusal | Promise<Refusal> {
+  /** Runs before each call, `sqs_health` or `Configuration`. A promise delays the call. */
+  before(_call: string, _node: string): Rejection | Promise<Rejection> {
     return
   }
 
-  /** The members that a node knows. */
+  /** The members that a node reports. */
   members(_node: string, all: Member[]): Member[] {
     return all
   }
 
-  /** Answers a request to the SQS listener of a node. */
-  async serve(
-    request: http.IncomingMessage,
-    response: http.ServerResponse,
-    node: string,
-    health: string,
-  ) {
-    const refusal = await this.before('sqs_health', node)
-    if (request.url !== '/sqs_health') response.writeHead(404).end()
-    else if (refusal) response.writeHead(500).end(refusal)
-    // Without this header, all generations send the same.
-    else response.end(request.headers.accept === 'application/json' ? health : HEALTH.old)
+  /** Handles a request to a node's SQS port. */
+  async serve(request: http.IncomingMessage, response: http.ServerResponse, node: string) {
+    const rejection = await this.before('sqs_health', node)
+    const state = this.states[node] ?? 'down'
+    if (state === 'down') response.destroy()
+    else if (request.url !== '/sqs_health') response.writeHead(404).end()
+    else if (rejection) response.writeHead(500).end(rejection)
+    // Without this header, every version answers like an old one.
+    else response.end(request.headers.accept === 'application/json' ? HEALTH[state] : HEALTH.old)
   }
 }
 
 /**
- * Starts a cluster with a node for each generation. It ends with this process. Its nodes have the
- * same ports and an address each, or share the given host.
+ * Starts one node per state, until the process ends. The nodes have one address each and share
+ * their ports or, given a `host`, share that and have one port each.
  */
 export async function startCluster<T extends FakeCluster>(
-  generations: (keyof typeof HEALTH)[],
+  states: NodeState[],
   { port = 0, raftPort = 0, host = '' } = {},
   cluster = new FakeCluster() as T,
 ): Promise<T> {
-  const nodes = generations.map((generation, index) => ({
-    id: `n${index + 1}`,
-    host: host || `127.0.0.${index + 2}`,
-    health: HEALTH[generation],
-  }))
+  const members = states.map((_, n) => ({ id: `n${n + 1}`, host: host || `127.0.0.${n + 2}` }))
+  cluster.states = Object.fromEntries(states.map((state, n) => [`n${n + 1}`, state]))
 
-  const sqs = nodes.map(({ id, health }) =>
-    http.createServer((request, response) => cluster.serve(request, response, id, health)),
+  const sqs = members.map(({ id }) =>
+    http.createServer((request, response) => cluster.serve(request, response, id)),
   )
-
-  const raft = nodes.map(({ id }) =>
+  const raft = members.map(({ id }) =>
     http2.createServer(async (request, response) => {
-      // A real listener takes nothing else for a call than an empty message.
       const isGrpc = request.headers['content-type'] === 'application/grpc'
-      const isCall = isGrpc && frame().equals(await buffer(request))
-      const refusal = !isCall || (await cluster.before('Configuration', id))
-      const members = cluster
-        .members(id, nodes)
-        .map(({ id, host }) => field(1, field(1, id), field(2, `${host}:${cluster.raftPort}`)))
-      response.addTrailers({ 'grpc-status': refusal ? '13' : '0' })
-      response.end(refusal ? '' : frame(...members))
+      const isValid = isGrpc && frame().equals(await buffer(request))
+      const rejection = !isValid || (await cluster.before('Configuration', id))
+      response.addTrailers({ 'grpc-status': rejection ? '13' : '0' })
+      response.end(rejection ? '' : encodeMembers(cluster.members(id, members)))
     }),
   )
 
   if (host) {
-    // Nodes that share a host have a port each: an action needs them all, and n1 names the members.
-    const ports = await Promise.all(sqs.map((server) => listen(server, 0, host)))
-    cluster.peers = ports.map((port, index) => `n${index + 1}=${host}:${port}`).join()
+    const ports = await Promise.all(sqs.map((server) => listen(server, host)))
+    cluster.peers = ports.map((port, n) => `n${n + 1}=${host}:${port}`).join()
     cluster.port = ports[0] ?? 0
-    cluster.raftPort = await listen(raft[0] as Server, 0, host)
+    cluster.raftPort = await listen(raft[0] as Server, host)
   } else {
-    const hosts = nodes.map(({ host }) => host)
-    cluster.port = await listenAtOnePort(sqs, port, hosts)
-    cluster.raftPort = await listenAtOnePort(raft, raftPort, hosts)
+    const hosts = members.map(({ host }) => host)
+    cluster.port = await listenOnSamePort(sqs, hosts, port)
+    cluster.raftPort = await listenOnSamePort(raft, hosts, raftPort)
   }
   return cluster
 }
 
-type Server = http.Server | http2.Http2Server
-
-/** Returns the port at which a server listens. 0 stands for one that is free. */
-async function listen(server: Server, port: number, host: string): Promise<number> {
-  await once(server.listen(port, host).unref(), 'listening')
-  return (server.address() as AddressInfo).port
-}
-
-/** Lets each server listen at a host of its own, all at the same port. 0 stands for one that is free everywhere. */
-async function listenAtOnePort(servers: Server[], port: number, hosts: string[]): Promise<number> {
+/** Port 0 picks one that is free on every host. */
+async function listenOnSamePort(servers: Server[], hosts: string[], port: number): Promise<number> {
   for (let attempt = 1; ; attempt++) {
-    let common = port
+    let shared = port
     try {
-      for (const [index, server] of servers.entries())
-        common = await listen(server, common, hosts[index] ?? '')
-      return common
+      for (const [n, server] of servers.entries()) shared = await listen(server, hosts[n], shared)
+      return shared
     } catch (error) {
-      // Another program has that port at one of the hosts.
       if (port > 0 || attempt === 9) throw error
       for (const server of servers) server.close()
     }
   }
-}
-
-/** A message as gRPC sends it. */
-export function frame(...fields: Buffer[]): Buffer {
-  const prefix = Buffer.alloc(5)
-  prefix.writeUInt32BE(Buffer.concat(fields).length, 1)
-  return Buffer.concat([prefix, ...fields])
-}
-
-/** A field of a protobuf message: a text or other fields, up to 127 bytes long. */
-export function field(number: number, ...parts: (string | Buffer)[]): Buffer {
-  const content = Buffer.concat(parts.map((part) => Buffer.from(part)))
-  return Buffer.concat([Buffer.of((number << 3) | 2, content.length), content])
 }

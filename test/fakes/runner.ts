@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { parse } from 'yaml'
 
-/** All that the user of an action sees. */
+/** Everything the user of an action sees. */
 export interface Run {
   /** Null if a signal ended it. */
   exitCode: number | null
@@ -15,18 +15,15 @@ export interface Run {
   summary: string
 }
 
-/**
- * Runs an action as GitHub's runner does, but the source instead of a bundle that may be old. With
- * BUNDLES in the environment, it is the bundle.
- */
+/** Runs an action as GitHub's runner does. Runs the source, or the bundle if BUNDLES is set. */
 export async function runAction(
-  folder: string,
+  directory: string,
   inputs: Record<string, string | number>,
   env: Record<string, string> = {},
-  watch?: (child: ChildProcess) => void,
+  onSpawn?: (child: ChildProcess) => void,
 ): Promise<Run> {
-  const action = parse(await readFile(join(folder, 'action.yml'), 'utf8'))
-  const given = Object.entries<{ default?: string }>(action.inputs).map(([name, input]) => [
+  const action = parse(await readFile(join(directory, 'action.yml'), 'utf8'))
+  const variables = Object.entries<{ default?: string }>(action.inputs).map(([name, input]) => [
     `INPUT_${name.toUpperCase()}`,
     `${inputs[name] ?? input.default ?? ''}`,
   ])
@@ -36,12 +33,12 @@ export async function runAction(
     GITHUB_STEP_SUMMARY: join(temporary.path, 'summary'),
   }
   await Promise.all(Object.values(files).map((file) => writeFile(file, '')))
-  const bundle = join(folder, action.runs.main)
-  const source = folder === 'canary' ? 'src/canary/main.ts' : 'src/gate.ts'
+  const bundle = join(directory, action.runs.main)
+  const source = directory === 'canary' ? 'src/canary/main.ts' : 'src/gate.ts'
   const child = spawn(process.execPath, [process.env.BUNDLES ? bundle : source], {
-    env: { ...Object.fromEntries(given), ...files, ...env },
+    env: { ...Object.fromEntries(variables), ...files, ...env },
   })
-  watch?.(child)
+  onSpawn?.(child)
   const [log, errors, [exitCode]] = await Promise.all([
     text(child.stdout),
     text(child.stderr),

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { json } from 'node:stream/consumers'
-import { FakeCluster, type Refusal } from './cluster.ts'
+import { FakeCluster, type Rejection } from './cluster.ts'
 
-/** What comes with the calls of the canary. */
+/** The request fields that the canary sends. */
 interface Input {
   QueueName: string
   QueueNamePrefix?: string
@@ -17,35 +17,30 @@ interface Input {
   WaitTimeSeconds: number
 }
 
-/** A cluster that also serves one queue. */
+/** A fake cluster that serves one FIFO queue. */
 export class FakeSqsCluster extends FakeCluster {
   queue: { name: string; Attributes: object; Tags: object; messages: string[] } | undefined
-  /** What was sent since the queue was created. */
+  /** The messages sent since the queue was created. */
   sent: string[] = []
 
-  /** Runs before each call, also to the queue, such as SendMessage. */
-  override before(_call: string, _node: string, _input?: Input): Refusal | Promise<Refusal> {
+  /** Runs before each call, including SQS calls such as `SendMessage`. */
+  override before(_call: string, _node: string, _input?: Input): Rejection | Promise<Rejection> {
     return
   }
 
-  /** What becomes of the messages between sender and receiver. */
+  /** Override to lose, reorder or repeat messages. */
   deliver(messages: string[]): string[] {
     return messages
   }
 
-  /** Whether a message is kept. What comes again is not. */
+  /** Deduplication: whether a message is stored. */
   isNew(message: string): boolean {
     return !this.sent.includes(message)
   }
 
-  override async serve(
-    request: IncomingMessage,
-    response: ServerResponse,
-    node: string,
-    health: string,
-  ) {
+  override async serve(request: IncomingMessage, response: ServerResponse, node: string) {
     const target = request.headers['x-amz-target']
-    if (!target) return super.serve(request, response, node, health)
+    if (!target) return super.serve(request, response, node)
     const call = `${target}`.replace('AmazonSQS.', '')
     const input = (await json(request)) as Input
     let message = await this.before(call, node, input)

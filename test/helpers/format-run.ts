@@ -1,16 +1,23 @@
-import type { FakeCluster } from '../fakes/cluster.ts'
-import type { Run } from '../fakes/runner.ts'
+/** Replaces what differs between runs: ports, latencies and times. */
+export const stabilize = (text, { port, raftPort } = {}) =>
+  text
+    .replaceAll(`:${port}`, ':9324')
+    .replaceAll(`%3A${port}`, '%3A9324')
+    .replace(/^NODE /gm, 'NODE') // The port has lost a digit.
+    .replaceAll(`${raftPort}`, '50051')
+    .replace(/(?<=latencyMs": ?)\d+/g, '5')
+    .replace(/\b\d+ ms(?: {2,}(?=\w))?/g, (match) =>
+      '5 ms'.padEnd(match.endsWith(' ') ? match.length : 0),
+    )
+    .replace(/\b\d+ s\b/g, '1 s')
+    .replace(/[\d-]{10} [\d:]{5} UTC/, '2026-12-25 18:20 UTC')
 
-/** All that a user sees, as a page to read. Ports and latencies are the same in each run. */
-export function formatRun(
-  { exitCode, log, outputs, summary }: Run,
-  { port, raftPort }: Partial<FakeCluster> = {},
-): string {
+/** Formats everything the user sees as one page, for a snapshot. */
+export function formatRun({ exitCode, log, outputs, summary }, cluster) {
   const lines = Object.entries(outputs).map(([name, value]) => `${name}=${value}`)
   const blocks = [log.trim(), [...lines, `exit code ${exitCode}`].join('\n')]
-  return [...blocks.map((text) => `\`\`\`\n${text}\n\`\`\``), summary]
-    .join('\n\n')
-    .replaceAll(`:${port}`, ':9324')
-    .replaceAll(`${raftPort}`, '50051')
-    .replace(/(?<=latencyMs":)\d+/g, '5')
+  return stabilize(
+    [...blocks.map((text) => `\`\`\`\n${text}\n\`\`\``), summary].join('\n\n'),
+    cluster,
+  )
 }

@@ -1,39 +1,27 @@
-import { readInputs } from '../../src/inputs/inputs.ts'
-import { InputReader } from '../../src/inputs/reader.ts'
-import type { Inputs } from '../../src/model.ts'
+import { onTestFinished } from 'vitest'
 import { pollCluster } from '../../src/poll.ts'
-import { sendDirectly } from '../../src/probe/http.ts'
-import { toJson } from '../../src/report/outputs.ts'
-import type { FakeCluster } from '../fakes/cluster.ts'
+import { connectDirectly } from '../../src/probe/http.ts'
+import { toReportOutput } from '../../src/report/outputs.ts'
+import { inputsOf } from '../builders/inputs.ts'
+import { startFirewall } from '../fakes/firewall.ts'
 
-/** Inputs that wait for every answer, however busy the machine is. Without a Raft port, it is none. */
-export function inputsFor(
-  peers: string,
-  { port = 9324, raftPort = 0 }: Partial<FakeCluster>,
-): Inputs {
-  const texts: Record<string, string> = {
-    peers,
-    timeout: '10s',
-    'default-port': `${port}`,
-    'raft-port': `${raftPort || 'none'}`,
-  }
-  return readInputs(new InputReader((name) => texts[name] ?? ''))
+/**
+ * Polls in this process, with a timeout that no busy machine exceeds. Discovery is off unless
+ * `raft-port` is set. `bestEffort` queries that port as if it were the default one.
+ */
+export function poll(values, { bestEffort = false, connect = connectDirectly, onPoll } = {}) {
+  const inputs = inputsOf({ timeout: '20s', 'raft-port': 'none', ...values })
+  if (bestEffort) inputs.raft = { ...inputs.raft, mode: 'best-effort' }
+  return pollCluster(inputs, { connect }, onPoll)
 }
 
-/** Asks the nodes of a list and those that they know. Returns a line for each, as in the output report. */
-export async function ask(
-  list: string,
-  cluster: Partial<FakeCluster>,
-  changes: Partial<Inputs> = {},
-) {
-  const inputs = { ...inputsFor(list, cluster), ...changes }
-  const nodes: { name: string; status: string }[] = JSON.parse(
-    toJson(await pollCluster(inputs, sendDirectly)),
-  )
-  return nodes.map(({ name, status }) => `${name} ${status}`)
-}
+/** Each node's name and status, as in the `report` output. */
+export const statusesOf = (verdict) =>
+  JSON.parse(toReportOutput(verdict)).map(({ name, status }) => `${name} ${status}`)
 
-/** The change that lets nodes be silent about the members of their cluster. */
-export const tryRaft = ({ raftPort = 0 }: Partial<FakeCluster>): Partial<Inputs> => ({
-  raft: { mode: 'best-effort', ports: [raftPort] },
-})
+/** Returns a port on 127.0.0.9 that drops connection attempts until the test ends. */
+export async function firewalledPort() {
+  const { port, stop } = await startFirewall('127.0.0.9')
+  onTestFinished(stop)
+  return port
+}

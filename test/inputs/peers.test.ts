@@ -1,56 +1,61 @@
 import { expect, test } from 'vitest'
-import { addressOf, parsePeers } from '../../src/inputs/peers.ts'
-import { isBehindReverseProxy } from '../../src/model.ts'
+import { formatAddress } from '../../src/model.ts'
+import { inputsOf } from '../builders/inputs.ts'
 
-const read = (list: string) =>
+const parse = (peers) =>
   Object.fromEntries(
-    parsePeers(list, 9324).map(({ name, url }) => [name || addressOf(url), url.href]),
+    inputsOf({ peers }).peers.map(({ name, url }) => [name || formatAddress(url), url.href]),
   )
 
 test.each([
   ['kv1, kv2:80', { 'kv1:9324': 'http://kv1:9324/', kv2: 'http://kv2/' }],
   ['n1=kv1,n2=kv2:1', { n1: 'http://kv1:9324/', n2: 'http://kv2:1/' }],
   ['n1 = kv1 n2 = kv2', { n1: 'http://kv1:9324/', n2: 'http://kv2:9324/' }],
-  [
-    '10.0.0.1:1\n\n  10.0.0.2:1',
-    { '10.0.0.1:1': 'http://10.0.0.1:1/', '10.0.0.2:1': 'http://10.0.0.2:1/' },
-  ],
   ['n1=[fd00::1], n2=[fd00::2]:1', { n1: 'http://[fd00::1]:9324/', n2: 'http://[fd00::2]:1/' }],
   ['https://lb/kv1,https://lb/kv2/', { 'lb/kv1': 'https://lb/kv1/', 'lb/kv2': 'https://lb/kv2/' }],
   ['http://kv1:9324/sqs_health', { 'kv1:9324': 'http://kv1:9324/' }],
+  [
+    'kv1:9400/sqs_health, kv2/sqs_health',
+    { 'kv1:9400': 'http://kv1:9400/', 'kv2:9324': 'http://kv2:9324/' },
+  ],
+  [
+    'kv1:50051=kv1:9324,[::1]:50051=[::1]:1',
+    { 'kv1:50051': 'http://kv1:9324/', '[::1]:50051': 'http://[::1]:1/' },
+  ],
 ])('%j', (list, nodes) => {
-  expect(read(list)).toEqual(nodes)
+  expect(parse(list)).toEqual(nodes)
 })
 
 test.each(['A, B, C', 'n1=A n2=B n3=C', 'n1 = A n2 = B n3 = C', 'n1 = A\nn2 = B\nn3 = C'])(
-  '%j is refused if a variable is not set',
+  '%j is rejected if any variable is unset',
   (list) => {
-    expect(Object.keys(read(list))).toHaveLength(3)
+    expect(Object.keys(parse(list))).toHaveLength(3)
     for (const variable of ['A', 'B', 'C'])
-      expect(() => read(list.replace(variable, ''))).toThrow('found ')
+      expect(() => parse(list.replace(variable, ''))).toThrow('found ')
   },
 )
 
 test.each([
-  ['- kv1\n- kv2', 'found "-"'],
-  ['10.0.0.010', 'found "10.0.0.010"'],
+  ['', 'found no nodes. Is a variable unset?'],
+  ['[]', 'found no nodes'],
+  [['kv1', ''], 'found no nodes'],
+  ['n1=kv1, n2=', 'found "n2=" without an address. Is a variable unset?'],
+  ['10.0.0.010', 'would be read as 10.0.0.8'],
+  ['kv1 9324', 'would be read as 0.0.36.108'],
+  ['10.0.0.0/24', 'found "10.0.0.0/24"'],
   ['kv1:99999', 'found "kv1:99999"'],
   ['ftp://kv1', 'found "ftp://kv1"'],
-  ['kv1, http://me:se,cret@kv2', /^found an @, expected [^@]*$/],
   ['http:///kv1', 'found "http:///kv1"'],
-  ['n1=kv1,n1=kv2', 'found n1 twice'],
-  ['kv1,n2=kv1:9324', 'found http://kv1:9324/ twice'],
-  ['kv1, , kv3', 'found nothing between kv1 and kv3'],
-  ['kv1,', 'found nothing between kv1 and the end'],
-  ['', 'found nothing, expected'],
-])('%j is refused', (list, problem) => {
-  expect(() => read(list)).toThrow(problem)
+  ['kv1\u200b', 'found "kv1\\u{200b}"'],
+  ['n1=kv1,n1=kv2', 'found "n1" twice'],
+  ['kv1,n2=kv1:9324', 'found "http://kv1:9324/" twice'],
+  [['kv1', 'kv1'], 'twice'],
+])('%j is rejected: %s', (list, error) => {
+  expect(() => parse(list)).toThrow(error)
 })
 
-test.each([
-  ['http://kv1:9324', false],
-  ['https://kv1:9324', true],
-  ['http://kv1:9324/n1', true],
-])('%j may have a front: %s', (list, isFront) => {
-  expect(parsePeers(list, 9324).map(isBehindReverseProxy)).toEqual([isFront])
+test('the limit is 1,000 nodes', () => {
+  const list = (length) => Array.from({ length }, (_, n) => `kv${n}`).join()
+  expect(Object.keys(parse(list(1_000)))).toHaveLength(1_000)
+  expect(() => parse(list(1_001))).toThrow('found 1,001 nodes, but the limit is 1,000')
 })

@@ -1,107 +1,98 @@
 import { expect, test } from 'vitest'
-import type { NodeFailureCode, ProbeResult } from '../../src/model.ts'
-import { FAILURE_KINDS } from '../../src/policy/failures.ts'
-import { type Changes, found, listed, verdictOf } from '../builders/nodes.ts'
+import { DOWN, discovered, failing, listed, membersAt, OLD, verdictOf } from '../builders/nodes.ts'
 
-const troubled = (code: NodeFailureCode, changes: Changes = {}): Changes => ({
-  health: { status: 'unreachable', failure: { code, evidence: '' } },
-  ...changes,
-})
-const DOWN = troubled('refused')
-const members = [{ id: 'n1', host: '10.0.0.1' }]
-const named = (address: string, changes: Changes) => ({ ...listed(address, changes), name: 'kv3' })
+const withCode = (code, changes) => ({ ...failing('unreachable', code), ...changes })
+const members = membersAt('10.0.0.1')
+const proxy = 'http://proxy:3128'
+const GATEWAY_ERROR = withCode('proxy-upstream-error', { proxy })
 
-/** The first node is in failure. */
-test.each<[string, ProbeResult[], NodeFailureCode]>([
-  ['an old node', [listed('10.0.0.2', troubled('too-old')), listed('10.0.0.1')], 'too-old'],
-  ['an old node that is alone', [listed('10.0.0.1', troubled('too-old'))], 'too-old'],
-  [
-    'an old node that is alone on the runner',
-    [listed('127.0.0.1', troubled('too-old'))],
-    'too-old-image',
-  ],
+/** The diagnosis of the first node. */
+const diagnose = (...nodes) =>
+  verdictOf(nodes).nodes.find(({ url }) => url === nodes[0].url).failure.code
+
+test.each([
+  ['an old node', [listed('10.0.0.1', OLD)], 'too-old'],
+  ['an old node alone on the runner', [listed('127.0.0.1', OLD)], 'too-old-image'],
   [
     'an old node on the runner, with others',
-    [listed('127.0.0.1', troubled('too-old')), listed('10.0.0.1')],
+    [listed('127.0.0.1', OLD), listed('10.0.0.1')],
     'too-old',
   ],
-  ['a name that nobody knows', [listed('kv1', troubled('dns-error'))], 'dns-error'],
   [
-    'a name that only the cluster knows',
-    [found('c2', troubled('dns-error')), listed('10.0.0.1')],
+    'an old container that reports others',
+    [listed('127.0.0.1', { ...OLD, members: membersAt('c1', 'c2') })],
+    'too-old',
+  ],
+  ['a listed name that does not resolve', [listed('kv1', withCode('dns-error'))], 'dns-error'],
+  [
+    'a member name that does not resolve',
+    [
+      discovered('c2', withCode('dns-error')),
+      listed('10.0.0.1', { members: membersAt('10.0.0.1', 'c2') }),
+    ],
     'member-dns-error',
   ],
   [
-    'a port that refuses, although Raft answers',
-    [listed('10.0.0.1', troubled('refused', { members })), listed('10.0.0.1:1')],
+    'a closed SQS port beside an open Raft port',
+    [listed('10.0.0.1', { ...DOWN, members })],
     'sqs-port-closed',
   ],
-  ['a tunnel that is not open', [named('127.0.0.1', DOWN)], 'tunnel-refused'],
   [
-    'a tunnel to a port where nothing listens',
-    [named('127.0.0.1', troubled('reset'))],
-    'tunnel-reset',
-  ],
-  ['a node that hangs up', [named('10.0.0.1', troubled('reset'))], 'reset'],
-  [
-    'a node that hangs up, although Raft answers',
-    [listed('10.0.0.1', troubled('reset', { members }))],
+    'a reset beside an open Raft port',
+    [listed('10.0.0.1', withCode('reset', { members }))],
     'reset',
   ],
-  ['one node that is down', [listed('10.0.0.1', DOWN), listed('10.0.0.2')], 'refused'],
-  ['the only node, which is down', [listed('10.0.0.1', DOWN)], 'refused'],
-  ['nodes that are all down', [listed('10.0.0.1', DOWN), listed('10.0.0.2', DOWN)], 'all-refused'],
-])('%s', (_, asked, code) => {
-  const { nodes } = verdictOf({ nodes: asked, members }, 'best-effort')
-  const first = nodes.find(({ url }) => url === asked[0]?.url)
-  expect(first?.failure?.code).toBe(code)
+  ['a tunnel that is not open', [listed('127.0.0.1', { ...DOWN, name: 'kv3' })], 'tunnel-refused'],
+  [
+    'a tunnel to a closed port',
+    [listed('127.0.0.1', withCode('reset', { name: 'kv3' }))],
+    'tunnel-reset',
+  ],
+  ['an unlabeled loopback address', [listed('127.0.0.1', DOWN)], 'refused'],
+  ['a labeled node that resets', [listed('10.0.0.1', withCode('reset', { name: 'kv3' }))], 'reset'],
+  ['one of two nodes refusing', [listed('10.0.0.1', DOWN), listed('10.0.0.2')], 'refused'],
+  ['all nodes refusing', [listed('10.0.0.1', DOWN), listed('10.0.0.2', DOWN)], 'all-refused'],
+  [
+    'a 503 from a proxy that reaches others',
+    [listed('kv1', GATEWAY_ERROR), listed('kv2', { proxy })],
+    'down-behind-proxy',
+  ],
+  [
+    'a 503 from a proxy that the ready nodes bypass',
+    [listed('kv1', GATEWAY_ERROR), listed('kv2')],
+    'proxy-upstream-error',
+  ],
+  [
+    'a 503 from a proxy for every node',
+    [listed('kv1', GATEWAY_ERROR), listed('kv2', GATEWAY_ERROR)],
+    'proxy-upstream-error',
+  ],
+  [
+    'a 403 from a proxy that reaches others',
+    [listed('kv1', withCode('proxy-error', { proxy })), listed('kv2', { proxy })],
+    'proxy-error',
+  ],
+])('%s', (_, nodes, code) => {
+  expect(diagnose(...nodes)).toBe(code)
 })
 
-test('only these causes may be an outage, which `queues` excuses', () => {
-  const causes = Object.entries(FAILURE_KINDS).filter(([, kind]) => kind === 'outage')
-  expect(causes.map(([code]) => code).sort()).toEqual(
-    [
-      'all-refused',
-      'reset',
-      'response-timeout',
-      'not-a-member',
-      'connect-failed',
-      'refused',
-      'tunnel-reset',
-      'tunnel-refused',
-      'server-error',
-    ].sort(),
-  )
-})
-
-test('an old container that knows others is not the test of an image', () => {
-  const members = ['c1', 'c2'].map((host, n) => ({ id: `n${n + 1}`, host }))
-  const asked = [listed('127.0.0.1', troubled('too-old', { members }))]
-  const { nodes } = verdictOf({ nodes: asked, members }, 'best-effort')
-  expect(nodes[0]?.failure?.code).toBe('too-old')
-})
-
-test.each<[string, ProbeResult, NodeFailureCode]>([
+test.each([
   ['refuses', listed('10.0.0.2', DOWN), 'not-a-member'],
-  ['hangs up', listed('10.0.0.2', troubled('reset')), 'not-a-member'],
-  ['hangs', listed('10.0.0.2', troubled('response-timeout')), 'not-a-member'],
-  ['is not reached', listed('10.0.0.2', troubled('connect-failed')), 'not-a-member'],
-  ['answers', listed('10.0.0.2', troubled('too-old')), 'too-old'],
+  ['resets', listed('10.0.0.2', withCode('reset')), 'not-a-member'],
+  ['hangs', listed('10.0.0.2', withCode('response-timeout')), 'not-a-member'],
+  ['drops packets', listed('10.0.0.2', withCode('connect-failed')), 'not-a-member'],
+  ['is old', listed('10.0.0.2', OLD), 'too-old'],
+  ['has a bad certificate', listed('10.0.0.2', withCode('bad-certificate')), 'bad-certificate'],
   [
-    'has a certificate that nobody accepts',
-    listed('10.0.0.2', troubled('bad-certificate')),
-    'bad-certificate',
+    'is a reverse proxy',
+    listed('https://proxy', { ...DOWN, resolvedAddress: '10.0.0.2' }),
+    'refused',
   ],
-  ['is a front', listed('https://front', { ...DOWN, machine: '10.0.0.2' }), 'refused'],
-  [
-    'has a name that nobody could look up',
-    listed('kv2', troubled('connect-failed')),
-    'connect-failed',
-  ],
-])('a node that the cluster does not name, and that %s', (_, node, code) => {
-  const causeWith = (other: ProbeResult) =>
-    verdictOf({ nodes: [other, node], members }, 'best-effort').nodes[1]?.failure?.code
-  expect(causeWith(listed('10.0.0.1'))).toBe(code)
-  // Where the cluster names no other node of the list either, that says nothing about this one.
-  expect(causeWith(listed('10.0.0.3'))).not.toBe('not-a-member')
+  ['has an unresolved name', listed('kv2', withCode('connect-failed')), 'connect-failed'],
+])('a listed node is not among the members, and %s', (_, node, code) => {
+  expect(diagnose(node, listed('10.0.0.1', { members }))).toBe(code)
+  // If no listed node is among the members, the membership says nothing about this one.
+  expect(diagnose(node, listed('10.0.0.3', { members }), discovered('10.0.0.1'))).not.toBe(
+    'not-a-member',
+  )
 })

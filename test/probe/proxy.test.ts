@@ -1,91 +1,120 @@
-import { once } from 'node:events'
 import http from 'node:http'
 import https from 'node:https'
-import net, { type AddressInfo } from 'node:net'
+import net from 'node:net'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { pollCluster } from '../../src/poll.ts'
-import { loadProxySender } from '../../src/probe/proxy.ts'
+import { loadTransport } from '../../src/probe/proxy.ts'
 import { createCertificate } from '../builders/certificate.ts'
 import { startCluster } from '../fakes/cluster.ts'
-import { inputsFor } from '../helpers/poll.ts'
+import { listen } from '../fakes/listen.ts'
+import { poll } from '../helpers/poll.ts'
+
+// The proxy rules exempt 127.0.0.1, but not 0.0.0.0, which also means this host.
 
 beforeEach(() => {
-  for (const name of ['http_proxy', 'https_proxy', 'no_proxy', 'HTTP_PROXY', 'HTTPS_PROXY'])
-    vi.stubEnv(name, undefined)
+  for (const name of ['http_proxy', 'https_proxy', 'no_proxy'])
+    for (const variable of [name, name.toUpperCase()]) vi.stubEnv(variable, undefined)
 })
 afterEach(() => vi.unstubAllEnvs())
 
-/** Starts a proxy, and returns its address. */
-async function startProxy(listener: http.RequestListener): Promise<string> {
-  // It takes the connection for https, but never answers.
-  const proxy = http.createServer(listener).on('connect', () => undefined)
-  await once(proxy.listen(0, '127.0.0.1').unref(), 'listening')
-  return `localhost:${(proxy.address() as AddressInfo).port}`
+/** Starts a proxy for both http and https. By default, it never answers CONNECT. */
+async function useProxy(onRequest, onConnect = () => undefined) {
+  const server = http.createServer(onRequest).on('connect', onConnect)
+  const address = `127.0.0.1:${await listen(server)}`
+  vi.stubEnv('HTTP_PROXY', address)
+  vi.stubEnv('https_proxy', `http://${address}`)
+  return server
 }
 
-/** Asks nodes by the proxy rules of this process. Returns the state and the failure of each. */
-async function askNodes(peers: string, timeoutMs = 60_000) {
-  const inputs = { ...inputsFor(peers, {}), timeoutMs }
-  const { nodes } = await pollCluster(inputs, await loadProxySender())
+const pollThroughProxy = async (values) => poll(values, { connect: await loadTransport() })
+
+async function probe(peers, timeout = '1m') {
+  const { nodes } = await pollThroughProxy({ peers, timeout })
   return nodes.map(({ health, failure }) =>
-    failure ? `${health.status} ${failure.code} ${failure.evidence}` : health.status,
+    [health.status, failure?.code, failure?.evidence].filter(Boolean).join(' '),
   )
 }
 
-test('nodes are asked through a proxy, but not all of them', async () => {
-  const { port } = await startCluster(['ready'])
-  const proxy = await startProxy(({ url, headers }, response) => {
-    // A proxy may look at either.
-    const isRight = url === `http://${headers.host}/sqs_health`
-    const isJson = headers.accept === 'application/json' && headers['user-agent']
-    response.end(isRight && isJson ? '{"capabilities":["htfifo"]}' : 'no')
+const READY = '{"capabilities":["htfifo"]}'
+
+test('nodes are probed through the proxy, unless no_proxy exempts them', async () => {
+  const { port } = await startCluster(['old'])
+  await useProxy(({ url, headers }, response) => {
+    const hasTarget = url === `http://${headers.host}/sqs_health`
+    response.end(
+      hasTarget && headers.accept === 'application/json' && headers['user-agent'] ? READY : 'no',
+    )
   })
-  vi.stubEnv('HTTP_PROXY', proxy)
-  vi.stubEnv('no_proxy', '127.0.0.2')
-  const states = await askNodes(`0.0.0.0:1, 0.0.0.0:2, 127.0.0.2:${port}`)
-  expect(states).toEqual(['advertises', 'advertises', 'advertises'])
+  vi.stubEnv('no_proxy', '0.0.0.0:2')
+  expect(await probe(`0.0.0.0:1, 0.0.0.0:2, 127.0.0.2:${port}`)).toEqual([
+    'advertises',
+    expect.stringMatching(/^unreachable refused/),
+    'legacy too-old htfifo',
+  ])
 })
 
-test.each<[string, http.RequestListener, string]>([
+test.each([
   [
-    'sends to a login page',
-    (_, to) => to.writeHead(302, { location: '/login' }).end(),
-    'http-error proxy-error HTTP 302 /login',
+    'redirects to a login page',
+    (_, response) => response.writeHead(302, { location: '/login' }).end(),
+    'http-error proxy-error HTTP 302',
   ],
   [
-    'has a page of its own',
+    'serves its own page',
     (_, response) => response.end('Please log in'),
-    'malformed proxy-error HTTP 200 Please log in',
+    'malformed proxy-error HTTP 200',
   ],
-])('a proxy that %s is the failure', async (_, listener, state) => {
-  vi.stubEnv('http_proxy', `http://${await startProxy(listener)}`)
-  expect(await askNodes('0.0.0.0')).toEqual([state])
+  [
+    'returns 503 for every node',
+    (_, response) => response.writeHead(503).end(),
+    'http-error proxy-upstream-error HTTP 503',
+  ],
+])('a proxy that %s', async (_, listener, result) => {
+  await useProxy(listener)
+  expect(await probe('0.0.0.0')).toEqual([result])
 })
 
-test('a certificate is the failure of the node, also behind a proxy', async () => {
-  const node = https.createServer(createCertificate()).listen(0, '127.0.0.1').unref()
-  await once(node, 'listening')
-  const proxy = http.createServer().on('connect', (_, socket) => {
-    const tunnel = net.connect((node.address() as AddressInfo).port, '127.0.0.1')
+const rejectConnect = (status) => (_, socket) => socket.end(`HTTP/1.1 ${status} No\r\n\r\n`)
+
+test.each([
+  ['http://0.0.0.0:2', 502, 'passed-with-warning'],
+  ['http://0.0.0.0:2', 403, 'failed'],
+  ['https://0.0.0.0:2', 503, 'passed-with-warning'],
+  ['https://0.0.0.0:2', 403, 'failed'],
+])(
+  'with `queues`, a proxy that passes one node through and answers %s with %i: %s',
+  async (url, status, outcome) => {
+    await useProxy(({ method, headers }, response) => {
+      if (headers.host === '0.0.0.0:2') response.writeHead(status).end()
+      else response.end(method === 'POST' ? '{"Attributes":{"PartitionCount":"4"}}' : READY)
+    }, rejectConnect(status))
+    const queues = Array.from({ length: 10 }, (_, n) => `q${n}.fifo`).join()
+    expect((await pollThroughProxy({ peers: `0.0.0.0:1, ${url}`, queues })).outcome).toBe(outcome)
+  },
+)
+
+test("a certificate error behind the proxy is the node's", async () => {
+  const port = await listen(https.createServer(createCertificate()))
+  await useProxy(undefined, (_, socket) => {
     socket.write('HTTP/1.1 200 OK\r\n\r\n')
-    socket.pipe(tunnel).pipe(socket)
+    socket.pipe(net.connect(port, '127.0.0.1')).pipe(socket)
   })
-  await once(proxy.listen(0, '127.0.0.1').unref(), 'listening')
-  vi.stubEnv('https_proxy', `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`)
-  expect(await askNodes('https://0.0.0.0')).toEqual([
+  expect(await probe('https://0.0.0.0')).toEqual([
     expect.stringMatching(/^unreachable bad-certificate /),
   ])
 })
 
-test('a proxy that is down, that hangs or that speaks no http is the failure', async () => {
-  vi.stubEnv('http_proxy', 'http://127.0.0.1:1')
-  expect(await askNodes('0.0.0.0')).toEqual([
-    'unreachable proxy-error connect ECONNREFUSED 127.0.0.1:1',
-  ])
-  vi.stubEnv('https_proxy', `http://${await startProxy(() => undefined)}`)
-  expect(await askNodes('https://0.0.0.0', 500)).toEqual(['timeout proxy-error no answer in time'])
-  vi.stubEnv('http_proxy', 'socks5://127.0.0.1:1')
-  expect(await askNodes('0.0.0.0')).toEqual([
-    'unreachable proxy-error socks5:// is not supported, only http:// and https://',
-  ])
+test('a proxy that hangs times out', async () => {
+  await useProxy(() => undefined)
+  expect(await probe('0.0.0.0, https://0.0.0.0', '300ms')).toEqual(
+    Array(2).fill('timeout proxy-upstream-error'),
+  )
+})
+
+test.each([
+  ['http://127.0.0.1:1', 'connect ECONNREFUSED 127.0.0.1:1'],
+  ['socks5://127.0.0.1:1', 'socks5:// is not supported, only http:// and https://'],
+  ['me:secret@[', 'Invalid URL'],
+])('the proxy %s is unusable', async (proxy, evidence) => {
+  vi.stubEnv('http_proxy', proxy)
+  expect(await probe('0.0.0.0')).toEqual([`unreachable proxy-error ${evidence}`])
 })

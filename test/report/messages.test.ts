@@ -1,111 +1,146 @@
-import { expect, test, vi } from 'vitest'
-import type { NodeFailureCode, RequiredNode } from '../../src/model.ts'
-import { explainFailures, explainWarning } from '../../src/report/advice.ts'
-import { MEMBERSHIP_MESSAGES, MESSAGES } from '../../src/report/messages.ts'
-import { explainQueues } from '../../src/report/queue-messages.ts'
-import { listed } from '../builders/nodes.ts'
-import { inputsFor } from '../helpers/poll.ts'
+import { expect, test } from 'vitest'
+import { advise } from '../../src/report/advice.ts'
+import { CLUSTER_MESSAGES } from '../../src/report/cluster-messages.ts'
+import { REMEDIATIONS } from '../../src/report/remediations.ts'
+import { contextOf } from '../builders/inputs.ts'
+import { DOWN, failing, listed, membersAt, OLD, verdictOf } from '../builders/nodes.ts'
 
-/** What is seen, for the causes that show it. */
-const EVIDENCE: { [code in NodeFailureCode]?: string } = {
-  'membership-mismatch': 'n3 at kv03.internal',
-  unhealthy: 'starting',
-  'not-a-member': 'n1 at kv01.internal, n2 at kv02.internal',
-  'response-timeout': '3s',
-  'connect-failed': 'no connection within 3s',
-  'server-error': 'HTTP 503 no healthy upstream',
-  'multiple-addresses': '10.0.0.1, 10.0.0.2',
-  'https-redirect': 'https://kv03.internal/sqs_health',
-  'bad-certificate': 'self-signed certificate',
-  'proxy-error': 'connect ECONNREFUSED 10.0.0.9:3128',
-  'login-required': 'HTTP 401 login required',
-  'invalid-response': 'HTTP 200 <!doctype html>',
-  'request-failed': 'too many open files',
-  'missing-capability': 'next',
-  'raft-unavailable': '50051',
+const members = membersAt('kv01', 'kv02')
+const cause = { code: 'refused' }
+
+/** Realistic details for the codes whose messages show them. */
+const DETAILS = {
+  'membership-mismatch': { members },
+  unhealthy: { body: 'starting' },
+  'down-after-not-ready': { cause },
+  'not-a-member': { members, cause },
+  'response-timeout': { timeoutMs: 3_000 },
+  'connect-failed': { timeoutMs: 3_000 },
+  'server-error': { evidence: 'HTTP 503', body: 'no healthy upstream' },
+  'down-behind-proxy': { evidence: 'HTTP 503' },
+  'too-old': { evidence: 'htfifo' },
+  'too-old-image': { evidence: 'htfifo' },
+  'multiple-addresses': { evidence: '10.0.0.1, 10.0.0.2' },
+  'https-redirect': { evidence: 'https://kv03/sqs_health' },
+  'bad-certificate': { evidence: 'self-signed certificate' },
+  'proxy-error': { evidence: 'connect ECONNREFUSED 10.0.0.9:3128' },
+  'proxy-upstream-error': { timeoutMs: 3_000 },
+  'login-required': { evidence: 'HTTP 401', body: 'login required' },
+  'unexpected-status': { evidence: 'HTTP 404', body: 'not found' },
+  'invalid-body': { body: '{"status":"ok","capabil' },
+  'oversized-body': { body: '<!doctype html>' },
+  'request-failed': { evidence: 'too many open files' },
+  'missing-capability': { evidence: 'next' },
+  'raft-unavailable': { evidence: '50051', cause },
 }
 
-const REFUSED = { code: 'refused', evidence: '' } as const
+const nodeWith = (address, code) => ({
+  ...listed(address),
+  failure: { code, ...DETAILS[code] },
+  earlierFailure: OLD.health.failure,
+})
 
-const nodeWith = (host: string, code?: NodeFailureCode, evidence = ''): RequiredNode => {
-  const failure = code && { code, evidence, cause: REFUSED }
-  return { ...listed(host), raftId: undefined, failure }
-}
+const adviceOn = (changes, context = contextOf()) =>
+  advise({ outcome: 'failed', nodes: [], queues: [], ...changes }, context)
 
-const inputs = inputsFor('kv01.internal', {})
+const LOOKUPS = [
+  ['missing'],
+  ['not-partitioned'],
+  ['unauthorized', 'HTTP 403 missing Authorization header'],
+  [
+    'unauthorized',
+    'HTTP 403 unknown access key',
+    { 'access-key-id': 'id', 'secret-access-key': 'secret' },
+  ],
+  ['unavailable', 'HTTP 503 no raft leader currently available'],
+  ['unavailable', 'HTTP 502 Bad Gateway'],
+  ['unexpected-response', 'HTTP 403 <html>Forbidden</html>'],
+  ['no-response'],
+]
 
-test('every code has words, which stand on one page', async ({ onTestFinished }) => {
-  vi.stubEnv('GITHUB_OUTPUT', 'any')
-  onTestFinished(() => void vi.unstubAllEnvs())
-  const paragraphs = (Object.keys(MESSAGES) as NodeFailureCode[]).map((code) => {
-    // Without an example of the evidence, nobody can judge the words.
-    if (MESSAGES[code].seen.includes('{evidence}')) expect(EVIDENCE).toHaveProperty(code)
-    const node = nodeWith('kv03.internal', code, EVIDENCE[code])
-    return `**${code}**: ${MESSAGES[code].state}\n\n${explainFailures([node], inputs).join()}\n`
+/** The advice about one queue, which follows that about the node that is down. */
+function adviceOnQueue(queue, nodes, values) {
+  const failure =
+    queue.state === 'no-response' ? { code: 'response-timeout', timeoutMs: 3_000 } : undefined
+  const verdict = verdictOf(nodes, {
+    queues: [{ name: 'orders.fifo', node: nodes[0], failure, ...queue }],
   })
-  const doubts = (Object.keys(MEMBERSHIP_MESSAGES) as (keyof typeof MEMBERSHIP_MESSAGES)[]).map(
-    (code) => {
-      const evidence = code === 'unprobed-members' ? 'n4 at kv03.internal' : '50051'
-      return `**${code}**\n\n${explainWarning({ code, evidence, cause: REFUSED })}\n`
-    },
-  )
-  const queues = (
-    ['missing', 'not partitioned', 'partitioned', 'forbidden', 'unknown'] as const
-  ).map((state) => `**queue: ${state}**\n\n${explainQueues([{ name: 'orders.fifo', state }])}\n`)
-  const page = [...paragraphs, ...doubts, ...queues].join('\n')
+  return advise(verdict, contextOf(values)).at(-1)
+}
+
+test('every message, on one page', async () => {
+  const oneDown = [listed('kv01'), listed('kv02'), listed('kv03', DOWN)]
+  const entries = [
+    ...Object.keys(REMEDIATIONS).map((code) => [
+      code,
+      adviceOn({ nodes: [nodeWith('kv03', code)] }),
+    ]),
+    ...Object.keys(CLUSTER_MESSAGES).map((code) => [
+      code,
+      adviceOn({ clusterFailure: { code, members } }),
+    ]),
+    ...LOOKUPS.map(([state, evidence, values]) => [
+      `queue: ${state}`,
+      adviceOnQueue({ state, evidence }, oneDown, values),
+    ]),
+    [
+      'queue: no quorum',
+      adviceOnQueue({ state: 'unavailable', evidence: LOOKUPS[4][1] }, oneDown.slice(1)),
+    ],
+    [
+      'queue: not-queried',
+      adviceOnQueue({ state: 'not-queried', node: undefined }, oneDown.slice(2)),
+    ],
+  ]
+  const page = entries.map(([title, advice]) => `### ${title}\n\n${advice}\n`).join('\n')
+  expect(page).not.toMatch(/`""`|undefined/)
   await expect(page).toMatchFileSnapshot('../snapshots/messages.md')
 })
 
-test('evidence is cut where it is longer than a line or two', () => {
-  const [text] = explainFailures([nodeWith('kv1', 'request-failed', 'x'.repeat(1_000))], inputs)
-  expect(text?.match(/x+/)?.[0]).toHaveLength(199)
+test('nodes with the same failure share an item, and outages come before upgrades', () => {
+  const nodes = [listed('kv1', OLD), listed('kv2', DOWN), listed('kv3'), listed('kv4', DOWN)]
+  expect(advise(verdictOf(nodes), contextOf()).map((item) => item.match(/kv\d/g))).toEqual([
+    ['kv2', 'kv4'],
+    ['kv1'],
+  ])
 })
 
-test('a line to paste has all nodes, with the ports that were asked', () => {
-  const http = ['https://kv1', 'https://kv2:9324', 'https://lb/kv3'].map((url) =>
+test('each node is named with its own evidence', () => {
+  const nodes = [502, 503].map((n) =>
+    listed(`kv${n}`, failing('http-error', 'server-error', { evidence: `HTTP ${n}` })),
+  )
+  expect(advise(verdictOf(nodes), contextOf())[0]).toMatch(/kv502.*HTTP 502.*kv503.*HTTP 503/)
+})
+
+test('suggested URLs keep the port that was probed', () => {
+  const nodes = ['https://kv1', 'https://kv2:9324', 'https://lb/kv3'].map((url) =>
     nodeWith(url, 'expects-http'),
   )
-  const https = ['http://kv1', 'http://kv2:9324'].map((url) => nodeWith(url, 'expects-https'))
-  expect(explainFailures(http, inputs)[0]).toContain(
-    '`http://kv1:443, http://kv2:9324, http://lb:443/kv3`',
-  )
-  expect(explainFailures(https, inputs)[0]).toContain('`https://kv1:80, https://kv2:9324`')
+  expect(adviceOn({ nodes })[0]).toContain('`http://kv1:443, http://kv2:9324, http://lb:443/kv3`')
 })
 
-test('nobody is told to try the usual port again', () => {
-  expect(explainFailures([nodeWith('kv1:50051', 'not-http')], inputs)[0]).toContain('usually 9324')
-  expect(explainFailures([nodeWith('kv1:9324', 'not-http')], inputs)[0]).not.toContain(
-    'usually 9324',
+test('the port that just failed is not suggested', () => {
+  expect(adviceOn({ nodes: [nodeWith('kv1:50051', 'not-http')] })[0]).toContain('usually port 9324')
+  expect(adviceOn({ nodes: [nodeWith('kv1:9324', 'not-http')] })[0]).not.toContain(
+    'usually port 9324',
   )
 })
 
-test('the line for a proxy keeps what the runner asks without it', ({ onTestFinished }) => {
-  vi.stubEnv('no_proxy', 'localhost,.corp')
-  onTestFinished(() => void vi.unstubAllEnvs())
-  const [text] = explainFailures(
-    [nodeWith('kv1', 'proxy-error'), nodeWith('kv2', 'proxy-error')],
-    inputs,
-  )
-  expect(text).toContain('`no_proxy: localhost,.corp,kv1,kv2`')
+test("the suggested no_proxy keeps the runner's entries", () => {
+  const nodes = [nodeWith('kv1', 'proxy-error'), nodeWith('kv2', 'proxy-error')]
+  const context = contextOf({}, { noProxy: ['localhost', '.corp'] })
+  expect(adviceOn({ nodes }, context)[0]).toContain('`no_proxy: localhost,.corp,kv1,kv2`')
 })
 
-test('nodes with the same failure stand together, and what is down comes first', () => {
-  const nodes = [
-    nodeWith('kv1', 'refused'),
-    nodeWith('kv2', 'too-old'),
-    nodeWith('kv3'),
-    nodeWith('kv4', 'refused'),
-  ]
-  const named = explainFailures(nodes, inputs).map((text) =>
-    text.match(/kv\d(?=.* (refused|runs an))/g),
-  )
-  expect(named).toEqual([['kv1', 'kv4'], ['kv2']])
-})
-
-test('a link leads to the repository that the action comes from', ({ onTestFinished }) => {
-  vi.stubEnv('GITHUB_SERVER_URL', 'https://git.corp.example')
-  vi.stubEnv('GITHUB_ACTION_REPOSITORY', 'infra/gate')
-  onTestFinished(() => void vi.unstubAllEnvs())
-  const [text] = explainFailures([nodeWith('kv1', 'refused')], inputs)
-  expect(text).toContain(' https://git.corp.example/infra/gate/blob/v1/RUNBOOK.md#a-node-is-down')
-})
+test.each([
+  [{ timeout: '1m' }, DOWN, true],
+  [{ timeout: '59s' }, DOWN, false],
+  [{ timeout: '1m', wait: '1m' }, DOWN, false],
+  [{ timeout: '1m' }, OLD, false],
+])(
+  'only an outage with a long timeout and no wait gets a pointer to `wait` (%#)',
+  (values, changes, hasPointer) => {
+    const advice = advise(verdictOf([listed('kv1'), listed('kv2', changes)]), contextOf(values))
+    expect(advice.join().includes('`wait: 1m`')).toBe(hasPointer)
+  },
+)

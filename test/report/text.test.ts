@@ -1,28 +1,33 @@
 import { expect, test } from 'vitest'
-import { quote, toLine, toTable } from '../../src/report/text.ts'
+import { code, toLogLine, toPlainText, untrusted } from '../../src/report/text.ts'
 
-// Text from the network stays text.
 test.each([
   ['a\r\n::error::b\u2028c', 'a ::error::b c'],
   ['##[error]a ##vso[task]b', '# #[error]a # #vso[task]b'],
-  ['::error::a', ': :error::a'],
+  ['  ::error::a', ': :error::a'],
+  ['\x1b[2Ja', ' [2Ja'],
   ['## a', '## a'],
-])('in the log, %j is %j', (text, line) => {
-  expect(toLine(text)).toBe(line)
+])('%j is logged as %j', (text, line) => {
+  expect(toLogLine(text)).toBe(line)
 })
 
 test.each([
-  ['@team [a](b) :+1:', '`@team [a](b) :+1:`'],
+  ['@team [a](b) :+1: **c**', '`@team [a](b) :+1: **c**`'],
   ['a`b', '`` a`b ``'],
-  ['a``b`c', '``` a``b`c ```'],
-  ['a\nb', '`a b`'],
-  ['`\n`', '`` ` ` ``'],
-])('in Markdown, %j is %j', (text, quoted) => {
-  expect(quote(text)).toBe(quoted)
+  ['a `` b`c', '``` a `` b`c ```'],
+  ['`', '`` ` ``'],
+])('%j becomes the code span %j, and comes back unchanged', (text, span) => {
+  expect(code(text)).toBe(span)
+  expect(toPlainText(`**${span}** or ${span}. [Runbook](https://x/#y)`)).toBe(
+    `${text} or ${text}. Runbook: https://x/#y`,
+  )
 })
 
-test('text leaves no cell of a table', () => {
-  expect(toTable(['a', 'b'], [['c|d', '`e|f`']])).toBe(
-    '| a | b |\n| --- | --- |\n| c\\|d | `e\\|f` |',
-  )
+test('a code span is one line, and never empty', () => {
+  expect([code('a\nb'), code('\n')]).toEqual(['`a b`', '`""`'])
+})
+
+test('untrusted text is truncated, without leaving half a character', () => {
+  expect(untrusted('x'.repeat(1_000))).toBe(`\`${'x'.repeat(99)}…\``)
+  expect(untrusted('😀'.repeat(1_000)).isWellFormed()).toBe(true)
 })

@@ -1,0 +1,68 @@
+import { type Context, runbook } from '../report/context.ts'
+import { nameNode } from '../report/names.ts'
+import { adviseUpgrade, longerTimeout } from '../report/remediations.ts'
+import { code } from '../report/text.ts'
+import type { CanaryInputs, Failure, FailureCode } from './model.ts'
+
+/** The report context, with the canary's inputs. */
+export type CanaryContext = Context & { inputs: CanaryInputs }
+
+/** Says which node failed which call, and quotes its error. */
+export function describeFailure(failure: Failure, { queue }: CanaryInputs): string {
+  const node = failure.node ? nameNode(failure.node) : 'The canary'
+  const call = code(failure.call ?? '')
+  // Long enough for the 96 messages of 32 partitions, both sent and received.
+  const evidence = code(failure.evidence ?? '', failure.code === 'wrong-messages' ? 800 : 300)
+  switch (failure.code) {
+    case 'canceled':
+      return 'The run was canceled'
+    case 'wrong-messages':
+      return `Messages were lost, duplicated or reordered: ${evidence}`
+    case 'foreign-queue':
+      return `${node} has a queue ${code(queue)} that no canary created`
+    case 'timeout':
+      return `${node} did not answer ${call} within ${failure.evidence}`
+    default:
+      return failure.call
+        ? `${call} failed${failure.node ? ` on ${node}` : ''}: ${evidence}`
+        : `${node} failed: ${evidence}`
+  }
+}
+
+const createRunbook = (context: Context) =>
+  runbook(context, 'elastickv-refuses-to-create-the-queue')
+
+const checkPartitionMap = (context: Context) =>
+  `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${runbook(context, 'a-queue-loses-or-repeats-messages')}`
+
+/** What each failure means, and one safe first step. */
+export const REMEDIATIONS: Record<FailureCode, (context: CanaryContext) => string> = {
+  'no-leader': (context) =>
+    `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${createRunbook(context)}`,
+  'leader-not-mapped': (context) =>
+    `This node can't forward requests to the leader, so keep your services off it for now. The canary needs \`--raftSqsMap\` on every node, listing every node. Check whether that flag is missing or lacks the leader, and change it on one node at a time. ${createRunbook(context)}`,
+  'peer-not-ready': (context) =>
+    `A node in elastickv's \`--raftSqsMap\` flag is down, removed or too old. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${createRunbook(context)}`,
+  'queue-not-mapped': (context) =>
+    `Check whether \`--sqsFifoPartitionMap\` has an entry for ${code(context.inputs.queue)} on every node. If it does, set the \`partitions\` input (now ${context.inputs.partitions}) to the number after its colon. If not, add the entry on one node at a time. ${createRunbook(context)}`,
+  'too-old': (context) =>
+    `The leader is too old, even though it advertises the capability. ${adviseUpgrade(context)}`,
+  unauthorized: ({ inputs }) =>
+    inputs.credentials
+      ? 'elastickv rejected the credentials. Compare `access-key-id` and `secret-access-key` with its `--sqsCredentialsFile`. A reverse proxy must preserve the Host and Authorization headers.'
+      : 'Credentials are required. Store a key from the `--sqsCredentialsFile` of the nodes in two secrets, and pass them as `access-key-id` and `secret-access-key`.',
+  'wrong-region': () =>
+    'Set the `region` input to the value of the `--sqsRegion` flag on the nodes.',
+  'queue-changed': () =>
+    'Another canary may have used the queue at the same time. Add `concurrency: htfifo-canary` to the job so that runs take turns. If no other canary was running, check whether `peers` mixes two clusters.',
+  'receive-error': checkPartitionMap,
+  'wrong-messages': checkPartitionMap,
+  'foreign-queue': () =>
+    'The canary did not touch it. Set the `queue` input to an unused name, such as `htfifo-canary-2.fifo`.',
+  timeout: (context) =>
+    `Read the elastickv log there. If the node is healthy but slow or far away, set ${longerTimeout(context)}. ${runbook(context, 'a-node-is-down')}`,
+  'request-failed': (context) =>
+    `Check whether elastickv is running there, and read its log. A reverse proxy in front of it must allow \`POST /\`. ${runbook(context, 'a-node-is-down')}`,
+  canceled: () => 'Rerun this job if you still need the result.',
+  other: () => "Rerun this job. If it fails again, read the leader's elastickv log.",
+}

@@ -1,0 +1,65 @@
+import type { ClusterNode, Inputs } from '../model.ts'
+
+/** The gate's inputs, plus the canary's queue. */
+export interface CanaryInputs extends Inputs {
+  queue: string
+  partitions: number
+}
+
+/** Every reason for which a step can fail. */
+export type FailureCode =
+  | 'no-leader'
+  | 'leader-not-mapped'
+  | 'peer-not-ready'
+  | 'queue-not-mapped'
+  | 'too-old'
+  | 'unauthorized'
+  | 'wrong-region'
+  | 'queue-changed'
+  | 'receive-error'
+  | 'wrong-messages'
+  | 'foreign-queue'
+  | 'timeout'
+  | 'request-failed'
+  | 'canceled'
+  | 'other'
+
+/** Why a step failed. */
+export interface Failure {
+  code: FailureCode
+  /** Absent if no single node is responsible, as with a lost message. */
+  node?: ClusterNode
+  /** The SQS call, such as `CreateQueue`. Absent if none was sent. */
+  call?: string
+  /** What was observed, such as elastickv's error message. Untrusted text. */
+  evidence?: string
+}
+
+/** Ends the current step. */
+export class StepError extends Error {
+  readonly failure: Failure
+
+  constructor(failure: Failure) {
+    super(failure.evidence)
+    this.failure = failure
+  }
+}
+
+/** The steps, in order. `finish` appears only if the run is canceled after all others succeeded. */
+export type StepName = 'cleanup' | 'create' | 'find' | 'send' | 'receive' | 'delete' | 'finish'
+
+/** A finished step. */
+export interface Step {
+  name: StepName
+  /** Absent if it succeeded. */
+  failure?: Failure
+}
+
+/** The result of a run. */
+export interface CanaryResult {
+  steps: Step[]
+  queue: 'not-created' | 'deleted' | 'may-remain'
+}
+
+/** The cluster is proven if no step failed. */
+export const isProven = ({ steps }: CanaryResult): boolean => steps.every(({ failure }) => !failure)

@@ -1,0 +1,31 @@
+import type { RequestTrace } from '../model.ts'
+import { describeFailure } from './failures.ts'
+import { nameMembers } from './names.ts'
+import { code, toPlainText } from './text.ts'
+
+/** Describes a request and its outcome in one line. Headers, and so credentials, never appear. */
+export function describeRequest(request: RequestTrace): string {
+  const {
+    method,
+    url,
+    resolvedAddress,
+    proxy,
+    response,
+    members = [],
+    failure,
+    durationMs,
+  } = request
+  const error = (failure?.cause ?? failure)?.evidence
+  const fields = [
+    `${method} ${code(url, 400)}`,
+    resolvedAddress && `address ${resolvedAddress}`,
+    `proxy ${proxy ?? 'none'}`,
+    response && `HTTP ${response.statusCode}`,
+    response && `body ${code(`${response.body}`, 300)}`,
+    members.length > 0 && `members ${nameMembers(members, 50)}`,
+    failure && describeFailure(failure),
+    error && `error ${code(error, 300)}`,
+    `${durationMs} ms`,
+  ]
+  return toPlainText(fields.filter(Boolean).join(' | '))
+}

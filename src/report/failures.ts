@@ -1,0 +1,113 @@
+import type { Failure, NodeFailureCode, ProbeResult, RequiredNode } from '../model.ts'
+import { nameMembers } from './names.ts'
+import { nowDown, STATUS, type Status } from './statuses.ts'
+import { formatDuration, lowerFirst, untrusted } from './text.ts'
+
+/** A failure's fields, formatted as inert Markdown. */
+interface MessageParameters {
+  evidence: string
+  members: string
+  cause: string
+  /** Empty unless the failure is a timeout. */
+  timeout: string
+  isLegacy: boolean
+}
+
+type Description = [Status, (parameters: MessageParameters) => string]
+
+const lacksCapability = ({ evidence, isLegacy }: MessageParameters) =>
+  isLegacy ? 'Answered `ok` without a capability list' : `Does not advertise ${evidence}`
+const refused = () => 'Connection refused'
+const reset = () => 'Connection closed before a complete response'
+const unresolved = () => 'Host name does not resolve'
+const httpStatus = ({ evidence }: MessageParameters) => evidence
+const viaProxy = ({ evidence, timeout }: MessageParameters) =>
+  timeout ? `No response through the proxy within ${timeout}` : `Through the proxy, got ${evidence}`
+
+/** The Status and Detail columns for each failure: what was observed, never a guess at why. */
+const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
+  'too-old': [STATUS.tooOld, lacksCapability],
+  'too-old-image': [STATUS.tooOld, lacksCapability],
+  'missing-capability': [STATUS.missingCapability, lacksCapability],
+  unhealthy: [STATUS.unhealthy, () => 'Reported a status other than `ok`'],
+  'down-after-not-ready': [STATUS.down, ({ cause }) => cause],
+
+  refused: [STATUS.down, refused],
+  'all-refused': [STATUS.unreachable, refused],
+  'tunnel-refused': [STATUS.down, refused],
+  'sqs-port-closed': [STATUS.notServingSqs, () => 'Connection refused, but the Raft port answers'],
+  reset: [STATUS.down, reset],
+  'tunnel-reset': [STATUS.down, reset],
+  'server-error': [STATUS.down, httpStatus],
+  'down-behind-proxy': [STATUS.down, viaProxy],
+  'not-a-member': [STATUS.down, ({ cause }) => `${cause}, and not reported as a cluster member`],
+  'response-timeout': [
+    STATUS.notResponding,
+    ({ timeout }) => `Connected, but no complete response within ${timeout}`,
+  ],
+  'connect-failed': [
+    STATUS.notResponding,
+    ({ evidence, timeout }) =>
+      timeout ? `No connection within ${timeout}` : `No connection: ${evidence}`,
+  ],
+
+  'multiple-addresses': [
+    STATUS.unreachable,
+    ({ evidence }) => `Host name resolves to several addresses: ${evidence}`,
+  ],
+  'dns-error': [STATUS.unreachable, unresolved],
+  'member-dns-error': [STATUS.unreachable, unresolved],
+  'expects-http': [STATUS.unreachable, () => 'The port does not speak TLS'],
+  'not-http': [STATUS.unreachable, () => 'The port does not speak HTTP/1.1'],
+  'bad-certificate': [
+    STATUS.unreachable,
+    ({ evidence }) => `TLS certificate rejected: ${evidence}`,
+  ],
+  'proxy-error': [STATUS.unreachable, ({ evidence }) => `Proxy error: ${evidence}`],
+  'proxy-upstream-error': [STATUS.unreachable, viaProxy],
+  'request-failed': [STATUS.unreachable, ({ evidence }) => `Request failed: ${evidence}`],
+  'expects-https': [STATUS.httpError, () => 'HTTP 400, because the port expects HTTPS'],
+  'https-redirect': [STATUS.httpError, ({ evidence }) => `Redirects to ${evidence}`],
+  'login-required': [STATUS.httpError, httpStatus],
+  'unexpected-status': [STATUS.httpError, httpStatus],
+  'invalid-body': [STATUS.invalidResponse, () => 'HTTP 200, but not JSON with a capability list'],
+  'oversized-body': [STATUS.invalidResponse, () => 'HTTP 200, but larger than 1,024 bytes'],
+
+  'membership-mismatch': [
+    STATUS.membershipError,
+    ({ members }) => `Reports only ${members} as members`,
+  ],
+  'raft-unavailable': [
+    STATUS.membershipError,
+    ({ evidence, cause }) => `No member list from Raft port ${evidence}: ${lowerFirst(cause)}`,
+  ],
+}
+
+/** A node's state, as the headline, the table and the log name it. */
+export function statusOf({ failure, earlierFailure }: RequiredNode): Status {
+  if (!failure) return STATUS.ready
+  if (failure.code === 'down-after-not-ready' && earlierFailure)
+    return nowDown(DESCRIPTIONS[earlierFailure.code][0])
+  return DESCRIPTIONS[failure.code][0]
+}
+
+/** A node's Detail column. Empty if nothing is wrong with it. */
+export const detailOf = (node: RequiredNode): string =>
+  node.failure ? describeFailure(node.failure, node) : ''
+
+/** Says what was observed, in a sentence without a period. Quotes the body if `showsBody` allows. */
+export function describeFailure(
+  failure: Failure,
+  node?: ProbeResult,
+  showsBody: (body: string) => boolean = Boolean,
+): string {
+  const { code, evidence = '', members = [], cause, timeoutMs, body = '' } = failure
+  const detail = DESCRIPTIONS[code][1]({
+    evidence: /^(HTTP )?\d+$/.test(evidence) ? evidence : untrusted(evidence),
+    members: nameMembers(members, 2),
+    cause: cause ? describeFailure(cause, node, showsBody) : '',
+    timeout: timeoutMs ? formatDuration(timeoutMs) : '',
+    isLegacy: node?.health.status === 'legacy',
+  })
+  return showsBody(body) ? `${detail}: ${untrusted(body)}` : detail
+}

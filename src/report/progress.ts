@@ -1,0 +1,105 @@
+import type { Verdict } from '../model.ts'
+import { advise } from './advice.ts'
+import { CLUSTER_MESSAGES } from './cluster-messages.ts'
+import type { Context } from './context.ts'
+import { statusOf } from './failures.ts'
+import { summarize } from './headline.ts'
+import type { Log } from './log.ts'
+import { nameNode } from './names.ts'
+import type { Timeline } from './report.ts'
+import { STATUS } from './statuses.ts'
+import { formatDuration, formatSeconds, toNumberedList } from './text.ts'
+
+/** Some CI systems kill a step that stays silent for ten minutes. */
+const HEARTBEAT_MS = 60_000
+const MAX_TIMELINE_ENTRIES = 100
+
+/** Follows a run that has to wait. A run that ends with its first poll logs nothing here. */
+export interface Progress {
+  onPoll(verdict: Verdict, willRetry: boolean): void
+  /** The most recent state changes, or undefined if there was only one poll. */
+  timeline(): Timeline | undefined
+}
+
+/** Logs the advice once, each state change, a heartbeat, and on a terminal a live status line. */
+export function trackProgress(context: Context, log: Log): Progress {
+  const { capability, waitMs } = context.inputs
+  const startedAt = performance.now()
+  const elapsedMs = () => performance.now() - startedAt
+  const timeLeft = () => `${formatSeconds(Math.max(0, waitMs - elapsedMs()))} left`
+  const stamp = (text: string) => `[${formatSeconds(elapsedMs())}] ${text}`
+
+  let states: States | undefined
+  let status = 'first poll in progress'
+  let entries: string[] = []
+  let entryCount = 0
+  let nextHeartbeatMs = HEARTBEAT_MS
+
+  function tick() {
+    log.setStatusLine(`Waiting, ${timeLeft()}: ${status}`)
+    if (elapsedMs() < nextHeartbeatMs) return
+    nextHeartbeatMs += HEARTBEAT_MS
+    log.write(stamp(`Still waiting, ${timeLeft()}: ${status}`))
+  }
+  const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined
+
+  function onPoll(verdict: Verdict, willRetry: boolean) {
+    status = summarize(verdict, capability)
+    if (ticker && !willRetry) {
+      clearInterval(ticker)
+      log.setStatusLine('')
+    }
+    if (!states && !willRetry) return
+    if (!states) {
+      log.write(`Waiting up to ${formatDuration(waitMs)}: ${status}`)
+      log.write(`${toNumberedList(advise(verdict, context))}\n`)
+    }
+
+    const current = collectStates(verdict)
+    const changes = describeChanges(states, current).map(stamp)
+    for (const change of changes) log.write(change)
+    entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES)
+    entryCount += changes.length
+    states = current
+    if (willRetry) tick()
+    else log.write('')
+  }
+
+  function timeline(): Timeline | undefined {
+    const omittedCount = entryCount - entries.length
+    const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : []
+    return states && { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] }
+  }
+  return { onPoll, timeline }
+}
+
+/** The name and state of each node by URL, and of the cluster while its membership check fails. */
+type States = Map<string, { name: string; state: string; whenGone: string }>
+
+function collectStates({ nodes, clusterFailure }: Verdict): States {
+  const states: States = new Map()
+  for (const node of nodes)
+    states.set(node.url.href, {
+      name: nameNode(node),
+      state: statusOf(node).label,
+      whenGone: 'No longer required',
+    })
+  if (clusterFailure) {
+    const state = `Failed (${CLUSTER_MESSAGES[clusterFailure.code].problem})`
+    states.set('cluster', { name: 'Membership check', state, whenGone: 'No longer failing' })
+  }
+  return states
+}
+
+/** After the first poll, lists only what is not ready. After later ones, lists every difference. */
+function describeChanges(before: States | undefined, after: States): string[] {
+  const changes: string[] = []
+  for (const [key, { name, state }] of after) {
+    const previous = before?.get(key)?.state
+    if (!before && state === STATUS.ready.label) continue
+    if (state !== previous) changes.push(`${name}: ${previous ? `${previous} → ` : ''}${state}`)
+  }
+  for (const [key, { name, state, whenGone }] of before ?? [])
+    if (!after.has(key)) changes.push(`${name}: ${state} → ${whenGone}`)
+  return changes
+}

@@ -1,0 +1,123 @@
+import type { NodeFailureCode, RequiredNode } from '../model.ts'
+import { type Context, input, runbook } from './context.ts'
+import { addressWithPort, nameMembers } from './names.ts'
+import { code, formatDuration } from './text.ts'
+
+/** One safe first step for the nodes that share a failure code. */
+type Remediation = (context: Context, nodes: RequiredNode[]) => string
+
+/** The upgrade advice, with its safety conditions. The canary gives the same. */
+export const adviseUpgrade = (context: Context): string =>
+  `Builds from before May 5, 2026 lose messages in partitioned queues. If the cluster has no partitioned queues yet, upgrade one node at a time, and only while all other nodes are up. If it has any, or you aren't sure, read the runbook first, because an upgrade can make messages unrecoverable. ${runbook(context, 'a-node-is-too-old')}`
+
+/** A `timeout` to try for a node that is slow. */
+export const longerTimeout = (context: Context): string =>
+  input(context, 'timeout', formatDuration(3 * context.inputs.timeoutMs))
+
+const peers = (context: Context) => input(context, 'peers')
+const downRunbook = (context: Context) => runbook(context, 'a-node-is-down')
+
+const checkProcess: Remediation = (context) =>
+  `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`
+
+// The brackets in [-] keep grep from matching its own command line.
+const checkSqsAddress = (context: Context, where: string, ifNothing: string) =>
+  `To see where elastickv listens, run this ${where}: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
+   - If it shows a different port, put that port in ${peers(context)}, as in \`HOST:PORT\`.
+   - If it shows the address that was probed, the node is probably still loading its data or catching up. Wait a few minutes.
+   - If it shows \`localhost\` or \`127.0.0.1\`, only that host can connect. Binding to another address exposes the port, so check your firewall first. Change the flag on one node at a time.
+   - If it shows nothing, ${ifNothing}. ${downRunbook(context)}`
+
+const useScheme =
+  (scheme: string): Remediation =>
+  (context, nodes) => {
+    const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${addressWithPort(url)}`)
+    return `In ${peers(context)}, use ${code(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`
+  }
+
+const useSqsPort: Remediation = (context, nodes) => {
+  const hasTriedDefault = nodes.some(({ url }) => url.port === '9324')
+  return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ' (usually port 9324)'}.`
+}
+
+const checkResponder: Remediation = (context, nodes) =>
+  `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`
+
+const bypassProxy: Remediation = (context, nodes) => {
+  // The new value replaces the runner's, so it has to include the existing entries.
+  const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)])
+  const setting = context.isCli
+    ? `${code(`no_proxy=${[...hosts].join()}`)} in the environment`
+    : `${code(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``
+  return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, it must be an HTTP proxy that allows this request.`
+}
+
+/**
+ * In the order in which to act, so that following the advice from the top does no harm: what may
+ * lose messages, then outages (no other node may restart before those are fixed), then upgrades,
+ * then the gate's own configuration.
+ */
+export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
+  'membership-mismatch': (context) =>
+    `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, follow the runbook. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
+  unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
+
+  'down-after-not-ready': (context) =>
+    `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
+  'not-a-member': (context, [node]) =>
+    `The members are ${nameMembers(node?.failure?.members ?? [])}. If the node was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed and don't start it before reading the runbook. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
+  refused: checkProcess,
+  'all-refused': (context) =>
+    `When every node refuses, the port is often wrong. ${checkSqsAddress(context, 'on one of the hosts', 'elastickv is down or was started without that flag')}`,
+  'sqs-port-closed': (context) =>
+    checkSqsAddress(
+      context,
+      'on that host',
+      'it was started without that flag. Add it, restarting one node at a time and only while all others are up',
+    ),
+  'tunnel-refused': () =>
+    'This is a loopback address, so check the earlier step that should open the SSH tunnel or start the node. If it started a node, read the log of that node.',
+  reset: checkProcess,
+  'tunnel-reset': (context) =>
+    `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
+  'response-timeout': (context) =>
+    `Read the elastickv log there. If the node is healthy but slow or far away, set ${longerTimeout(context)}. ${downRunbook(context)}`,
+  'connect-failed': (context) =>
+    `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
+  'server-error': (context) =>
+    `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running behind it, and read its log. ${downRunbook(context)}`,
+  'down-behind-proxy': (context, nodes) =>
+    `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
+
+  'too-old': adviseUpgrade,
+  'too-old-image': (context) =>
+    `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this is a tunnel to a live node, read the runbook before you upgrade it. ${runbook(context, 'a-node-is-too-old')}`,
+
+  'multiple-addresses': (context) =>
+    `Each address could be a different node. In ${peers(context)}, list the nodes individually instead of a load balancer or shared DNS name.`,
+  'dns-error': (context) =>
+    `Check the spelling in ${peers(context)}. If it is correct, connect this runner to the network that resolves the name (for example, over a VPN), or use the IP address.`,
+  'member-dns-error': (context) =>
+    `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that this runner can resolve.`,
+  'expects-http': useScheme('http'),
+  'expects-https': useScheme('https'),
+  'https-redirect': (context) =>
+    `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
+  'not-http': (context, nodes) => `It may be the Raft port. ${useSqsPort(context, nodes)}`,
+  'bad-certificate': (context) =>
+    `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
+  'proxy-error': bypassProxy,
+  'proxy-upstream-error': (context, nodes) =>
+    `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
+  'login-required': (context) =>
+    `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. List an address that bypasses the proxy, or have it allow \`GET /sqs_health\` without a login. If you use ${input(context, 'queues')}, it must also allow \`POST /\`, which exposes the SQS API unless elastickv requires authentication.`,
+  'unexpected-status': checkResponder,
+  'invalid-body': checkResponder,
+  'oversized-body': checkResponder,
+  'request-failed': (context) =>
+    `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
+  'missing-capability': (context) =>
+    `Check the spelling of ${input(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${runbook(context, 'restart-or-upgrade-nodes')}`,
+  'raft-unavailable': (context) =>
+    `Set ${input(context, 'raft-port')} to the port in the node's \`--address\` flag, or to all ports in \`--raftGroups\` if it has that flag. If this runner can't reach those ports, unset it rather than opening them. To see the flags, run this on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\``,
+}

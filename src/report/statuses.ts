@@ -1,0 +1,47 @@
+import { lowerFirst } from './text.ts'
+
+/** The name of a node's state, inflected for each place where it appears. */
+export interface Status {
+  /** For tables and the log: "Too old". */
+  label: string
+  /** For the headline: "2 too old". */
+  count: (count: number) => string
+  /** To follow node names: "are too old". */
+  predicate: (count: number) => string
+}
+
+const adjective = (label: string): Status => ({
+  label,
+  count: (count) => `${count} ${lowerFirst(label)}`,
+  predicate: (count) => `${count === 1 ? 'is' : 'are'} ${lowerFirst(label)}`,
+})
+
+const noun = (label: string, predicate: string): Status => ({
+  label,
+  count: (count) => `${count} ${lowerFirst(label)}${count === 1 ? '' : 's'}`,
+  predicate: () => predicate,
+})
+
+/** Every state that a node can be shown in. */
+export const STATUS = {
+  ready: adjective('Ready'),
+  tooOld: adjective('Too old'),
+  missingCapability: adjective('Missing the capability'),
+  unhealthy: adjective('Unhealthy'),
+  down: adjective('Down'),
+  notResponding: adjective('Not responding'),
+  notServingSqs: adjective('Not serving SQS'),
+  unreachable: adjective('Unreachable'),
+  httpError: noun('HTTP error', 'returned an HTTP error'),
+  invalidResponse: noun('Invalid response', 'returned an invalid response'),
+  membershipError: noun('Membership error', 'failed the membership check'),
+}
+
+/** The state of a node that went down after reporting not ready: "Too old and now down". */
+export const nowDown = (earlier: Status): Status => ({
+  ...adjective(`${earlier.label} and now down`),
+  predicate: (count) =>
+    count === 1
+      ? `was ${lowerFirst(earlier.label)} earlier in this run and is now down`
+      : `were ${lowerFirst(earlier.label)} earlier in this run and are now down`,
+})

@@ -1,0 +1,11 @@
+import { describeVerdict } from '../../src/report/report.ts'
+import { renderSummary } from '../../src/report/summary.ts'
+import { contextOf } from '../builders/inputs.ts'
+import { verdictOf } from '../builders/nodes.ts'
+
+/** The job summary of one poll, at a fixed time. */
+export const summaryOf = (nodes, { values, ...options } = {}) =>
+  renderSummary(
+    describeVerdict(verdictOf(nodes, options), contextOf(values)),
+    new Date('2026-12-25T18:20Z'),
+  )

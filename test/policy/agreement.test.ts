@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { listed, membersAt, OLD, verdictOf } from '../builders/nodes.ts'
+
+const BOTH = membersAt('kv1', 'kv2')
+
+test.each([
+  ['reports all members', { members: BOTH }, undefined, undefined],
+  ['reports no members', {}, 'raft-unavailable', undefined],
+  ['omits itself', { members: membersAt('kv1') }, 'membership-mismatch', undefined],
+  [
+    'was rebuilt alone',
+    { members: membersAt('n2@kv2') },
+    'membership-mismatch',
+    'membership-mismatch',
+  ],
+  ['is old', OLD, 'too-old', 'too-old'],
+])('one node %s', (_, changes, strictCode, bestEffortCode) => {
+  const nodes = [listed('kv1', { members: BOTH }), listed('kv2', changes)]
+  const codes = (mode) => verdictOf(nodes, { mode }).nodes.map(({ failure }) => failure?.code)
+  expect(codes('strict')).toEqual([undefined, strictCode])
+  expect(codes('best-effort')).toEqual([undefined, bestEffortCode])
+})
+
+test('two single-node clusters with the same Raft ID are not mistaken for a rebuilt node', () => {
+  const nodes = ['kv1', 'kv2'].map((host) => listed(host, { members: membersAt(host) }))
+  expect(verdictOf(nodes).outcome).toBe('passed')
+})

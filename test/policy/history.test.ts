@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest'
+import { NO_HISTORY, recall, remember } from '../../src/policy/history.ts'
+import { decide, evaluate } from '../../src/policy/verdict.ts'
+import {
+  DOWN,
+  discovered,
+  failing,
+  listed,
+  membersAt,
+  OLD,
+  reporting,
+  UNHEALTHY,
+} from '../builders/nodes.ts'
+
+/** The outcome of the last of several polls, in a release whose queues all exist. */
+function outcomeAfter(...polls) {
+  let history = NO_HISTORY
+  const evaluations = polls.map((results) => {
+    const probed = results.map((result) => recall(history, result))
+    const evaluation = evaluate(probed, 'best-effort')
+    history = remember(history, probed, evaluation.nodes)
+    return evaluation
+  })
+  return decide(evaluations.at(-1), [{ name: 'orders.fifo', state: 'partitioned' }]).outcome
+}
+
+const three = (second, third) => [listed('kv1'), listed('kv2', second), listed('kv3', third)]
+
+test.each([
+  ['was old and is down', [three(OLD), three(DOWN)], 'failed'],
+  ['was old and stays down', [three(OLD), three(DOWN), three(DOWN)], 'failed'],
+  ['was unhealthy and is down', [three(UNHEALTHY), three(DOWN)], 'failed'],
+  ['was old and is ready', [three(OLD), three(DOWN), three()], 'passed'],
+  [
+    'was old, then ready, and is down',
+    [three(OLD), three({}, OLD), three(DOWN)],
+    'passed-with-warning',
+  ],
+  [
+    'was unhealthy and is ready, while another is down',
+    [three(UNHEALTHY, DOWN), three({}, DOWN)],
+    'passed-with-warning',
+  ],
+  [
+    'was old and is down at a new address',
+    [
+      three({ ...OLD, resolvedAddress: '10.0.0.2' }),
+      three({ ...DOWN, resolvedAddress: '10.0.0.7' }),
+    ],
+    'failed',
+  ],
+])('a node %s', (_, polls, outcome) => {
+  expect(outcomeAfter(...polls)).toBe(outcome)
+})
+
+test('a member that was old still blocks when it is reported under another name', () => {
+  const poll = (host, changes) =>
+    reporting(
+      ['kv1', host],
+      [listed('kv1'), discovered(host, { ...changes, resolvedAddress: '10.0.0.2' })],
+    )
+  expect(outcomeAfter(poll('kv2', OLD), poll('10.0.0.2', DOWN))).toBe('failed')
+})
+
+test('a member that was required only for being old stays required while it restarts', () => {
+  const poll = (changes) =>
+    reporting(
+      ['10.0.0.1'],
+      [listed('https://proxy', { resolvedAddress: '10.0.0.1' }), discovered('10.0.0.1', changes)],
+    )
+  expect(outcomeAfter(poll(OLD), poll(DOWN))).toBe('failed')
+  expect(outcomeAfter(poll(OLD), poll({}))).toBe('passed')
+})
+
+test('a container that was old stays required when its name stops resolving', () => {
+  const poll = (changes) => reporting(['c1'], [listed('kv1'), discovered('c1', changes)])
+  expect(outcomeAfter(poll(OLD), poll(failing('unreachable', 'dns-error')))).toBe('failed')
+})
+
+test('a node that was rebuilt alone still blocks when its Raft port stops answering', () => {
+  const first = listed('kv1', { members: membersAt('kv1', 'kv2') })
+  const alone = listed('kv2', { members: membersAt('n2@kv2') })
+  expect(outcomeAfter([first, alone], [first, listed('kv2')])).toBe('failed')
+})

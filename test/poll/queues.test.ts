@@ -1,0 +1,136 @@
+import { expect, test, vi } from 'vitest'
+import { NO_LEADER, startQueueCluster } from '../fakes/queue-cluster.ts'
+import { verifySignature } from '../fakes/sigv4.ts'
+import { poll } from '../helpers/poll.ts'
+
+const ONE_DOWN = ['ready', 'ready', 'down']
+
+/** Returns the outcome, followed by the state of each queue. */
+async function release({ peers, port }, queues, values) {
+  const verdict = await poll({ peers, 'default-port': port, queues, ...values })
+  return [verdict.outcome, ...verdict.queues.map(({ state }) => state)]
+}
+
+test.each([
+  [ONE_DOWN, 'orders.fifo, bills.fifo', ['passed-with-warning', 'partitioned', 'partitioned'], 4],
+  [ONE_DOWN, 'orders.fifo, new.fifo', ['failed', 'partitioned', 'missing'], 4],
+  [ONE_DOWN, 'single.fifo', ['failed', 'not-partitioned'], 2],
+  [ONE_DOWN, '', ['failed'], 0],
+  [['down', 'down'], 'orders.fifo', ['failed', 'not-queried'], 0],
+  [['ready', 'old', 'down'], 'orders.fifo', ['failed'], 0],
+  [['ready', 'ready'], 'new.fifo', ['passed'], 0],
+])('nodes %j with queues "%s": %j, after %i lookups', async (states, queues, result, lookups) => {
+  const cluster = await startQueueCluster(states)
+  expect([await release(cluster, queues), cluster.lookups.length]).toEqual([result, lookups])
+})
+
+test('once all queues exist, the gate does not wait for a node that is down', async () => {
+  const cluster = await startQueueCluster(ONE_DOWN)
+  expect(await release(cluster, 'orders.fifo', { wait: '10m' })).toContain('passed-with-warning')
+})
+
+test('an answer from the leader alone is enough, but one "missing" blocks', async () => {
+  const cluster = await startQueueCluster(ONE_DOWN)
+  cluster.intercept = (node) =>
+    node === 'n1' ? [503, { message: 'leader address not found' }] : undefined
+  expect(await release(cluster, 'orders.fifo')).toEqual(['passed-with-warning', 'partitioned'])
+  cluster.intercept = (node) =>
+    node === 'n2' ? [400, { message: 'queue does not exist' }] : undefined
+  expect(await release(cluster, 'orders.fifo')).toEqual(['failed', 'missing'])
+})
+
+test('during a leader election, only the unanswered queues are retried, even without `wait`', async () => {
+  const cluster = await startQueueCluster(ONE_DOWN)
+  let rejections = 2
+  cluster.intercept = (_node, _request, { QueueUrl }) =>
+    QueueUrl.endsWith('bills.fifo') && rejections-- > 0 ? NO_LEADER : undefined
+  expect(await release(cluster, 'orders.fifo, bills.fifo')).toContain('passed-with-warning')
+  expect(cluster.lookups).toHaveLength(6)
+})
+
+test('retrying ends after a few seconds', async ({ onTestFinished }) => {
+  const cluster = await startQueueCluster(ONE_DOWN)
+  // Each round of two lookups takes 3 s on this clock.
+  const clock = vi
+    .spyOn(performance, 'now')
+    .mockImplementation(() => 1_500 * cluster.lookups.length)
+  onTestFinished(() => clock.mockRestore())
+  cluster.intercept = () => NO_LEADER
+  expect([await release(cluster, 'orders.fifo'), cluster.lookups.length]).toEqual([
+    ['failed', 'unavailable'],
+    4,
+  ])
+})
+
+test('without a quorum, nothing is retried', async () => {
+  const cluster = await startQueueCluster(['ready', 'down', 'down'])
+  cluster.intercept = () => NO_LEADER
+  expect([await release(cluster, 'orders.fifo'), cluster.lookups.length]).toEqual([
+    ['failed', 'unavailable'],
+    1,
+  ])
+})
+
+function addQueues(cluster, length) {
+  const names = Array.from({ length }, (_, n) => `q${n}.fifo`)
+  for (const name of names) cluster.partitionCounts[name] = '4'
+  return names.join()
+}
+
+test('200 queues take four connections per node', async () => {
+  const cluster = await startQueueCluster(ONE_DOWN)
+  expect(await release(cluster, addQueues(cluster, 200))).toContain('passed-with-warning')
+  expect(cluster.lookups).toHaveLength(400)
+  expect(new Set(cluster.lookups.map(({ socket }) => socket)).size).toBe(8)
+})
+
+test('after a connection error, a node gets no more lookups, not even in a retry', async () => {
+  const cluster = await startQueueCluster(ONE_DOWN)
+  let rejections = 1
+  cluster.intercept = (node, request) => {
+    if (node === 'n2') request.socket.destroy()
+    else if (rejections-- > 0) return NO_LEADER
+  }
+  expect(await release(cluster, addQueues(cluster, 20))).toContain('passed-with-warning')
+  expect(cluster.lookups.filter(({ node }) => node === 'n2')).toHaveLength(4)
+})
+
+test('after a timeout, a node gets no more lookups', async () => {
+  const cluster = await startQueueCluster(['ready', 'down'])
+  cluster.intercept = () => new Promise(() => undefined)
+  expect(await release(cluster, addQueues(cluster, 20), { timeout: '1s' })).toEqual([
+    'failed',
+    ...Array(20).fill('no-response'),
+  ])
+  expect(cluster.lookups).toHaveLength(4)
+})
+
+const KEY = { 'access-key-id': 'id', 'secret-access-key': 'secret', region: 'eu-west-1' }
+
+async function startAuthenticatedCluster() {
+  const cluster = await startQueueCluster(ONE_DOWN)
+  cluster.intercept = (_, request, body) =>
+    verifySignature(request, body, { id: 'id', secret: 'secret', region: 'eu-west-1' })
+  return cluster
+}
+
+test.each([
+  [KEY, 'partitioned'],
+  [{}, 'unauthorized'],
+  [{ ...KEY, 'secret-access-key': 'wrong' }, 'unauthorized'],
+  [{ ...KEY, region: '' }, 'unauthorized'],
+])('on a cluster that requires authentication, %j finds the queue %s', async (values, state) => {
+  const cluster = await startAuthenticatedCluster()
+  expect(await release(cluster, 'orders.fifo', values)).toContain(state)
+  const healthProbes = cluster.requests.filter(({ method }) => method === 'GET')
+  expect(healthProbes.map(({ headers }) => headers.authorization)).toEqual(Array(3).fill(undefined))
+})
+
+test('the signature is valid behind a path-stripping reverse proxy', async () => {
+  const cluster = await startAuthenticatedCluster()
+  const serve = cluster.serve.bind(cluster)
+  cluster.serve = (request, ...rest) =>
+    serve(Object.assign(request, { url: request.url.replace('/kv/', '/') }), ...rest)
+  cluster.peers = cluster.peers.replace(/[\d.]+/g, `http://$&:${cluster.port}/kv`)
+  expect(await release(cluster, 'orders.fifo', KEY)).toContain('passed-with-warning')
+})

@@ -1,0 +1,62 @@
+import { expect, test, vi } from 'vitest'
+import { startCluster } from '../fakes/cluster.ts'
+import { poll, statusesOf } from '../helpers/poll.ts'
+
+const PEERS = '127.0.0.2, 127.0.0.3'
+
+/** Returns the verdicts of two polls, with a change to the cluster between them. */
+async function pollTwice(cluster, change) {
+  const verdicts = []
+  const done = new Error('two polls are enough')
+  const onPoll = (verdict) => {
+    if (verdicts.push(verdict) === 2) throw done
+    change()
+  }
+  await expect(
+    poll({ ...cluster.inputs, peers: PEERS, wait: '10m' }, { bestEffort: true, onPoll }),
+  ).rejects.toBe(done)
+  return verdicts
+}
+
+test.concurrent('polls are at least a second apart', async () => {
+  const { inputs } = await startCluster(['old'])
+  const onPoll = vi.fn()
+  await poll({ ...inputs, wait: '900ms' }, { onPoll })
+  expect(onPoll.mock.calls.length).toBeLessThanOrEqual(2)
+})
+
+test.concurrent('results of different polls never add up to a pass', async () => {
+  const cluster = await startCluster(['ready', 'down'])
+  const verdicts = await pollTwice(cluster, () =>
+    Object.assign(cluster.states, { n1: 'down', n2: 'ready' }),
+  )
+  expect(verdicts.map(({ outcome }) => outcome)).toEqual(['failed', 'failed'])
+})
+
+test.concurrent('a member stays required when the node that reported it goes quiet', async () => {
+  const cluster = await startCluster(['ready', 'ready', 'old'])
+  // n2 is stale, and has never heard of n3.
+  cluster.members = (node, all) => (node === 'n2' ? all.slice(0, 2) : all)
+  const [, second] = await pollTwice(cluster, () => {
+    cluster.members = (node, all) => (node === 'n2' ? all.slice(0, 2) : [])
+  })
+  expect(statusesOf(second)).toEqual(['n1 advertises', 'n2 advertises', 'n3 legacy'])
+  expect(second.outcome).toBe('failed')
+})
+
+test.concurrent('a removed member stops counting, even though it still reports itself', async () => {
+  const cluster = await startCluster(['ready', 'ready', 'old'])
+  const verdicts = await pollTwice(cluster, () => {
+    cluster.members = (node, all) => (node === 'n3' ? all : all.slice(0, 2))
+  })
+  expect(verdicts.map(({ outcome }) => outcome)).toEqual(['failed', 'passed'])
+})
+
+test.concurrent('a node that was too old and went down is reported as such', async () => {
+  const cluster = await startCluster(['ready', 'old'])
+  const [, second] = await pollTwice(cluster, () => Object.assign(cluster.states, { n2: 'down' }))
+  expect(second.nodes[1].failure).toMatchObject({
+    code: 'down-after-not-ready',
+    cause: { code: 'reset' },
+  })
+})

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { classifyError } from '../../src/probe/errors.ts'
+
+// These errors are hard to provoke on the loopback.
+test.each([
+  ['EAI_AGAIN', 'dns-error'],
+  ['EHOSTUNREACH', 'connect-failed'],
+  ['ENETUNREACH', 'connect-failed'],
+  ['ETIMEDOUT', 'connect-failed'],
+  ['EPIPE', 'reset'],
+  ['UNABLE_TO_VERIFY_LEAF_SIGNATURE', 'bad-certificate'],
+  ['CERT_HAS_EXPIRED', 'bad-certificate'],
+  ['EMFILE', 'request-failed'],
+])('%s is %s, even when wrapped', (errorCode, code) => {
+  const error = Object.assign(new Error('details'), { code: errorCode })
+  for (const thrown of [error, new AggregateError([error]), new Error('failed', { cause: error })])
+    expect(classifyError(thrown)).toEqual({ code, evidence: 'details' })
+})

@@ -1,0 +1,103 @@
+import { once } from 'node:events'
+import http from 'node:http'
+import http2 from 'node:http2'
+import https from 'node:https'
+import net from 'node:net'
+import nock from 'nock'
+import { expect, test } from 'vitest'
+import { createCertificate } from '../builders/certificate.ts'
+import { listen } from '../fakes/listen.ts'
+import { firewalledPort, poll } from '../helpers/poll.ts'
+
+// All tests but one use real sockets.
+nock.restore()
+
+const READY = '{"capabilities":["htfifo"]}'
+
+async function probe(peers, timeout = '1m') {
+  const [{ health }] = (await poll({ peers, timeout })).nodes
+  return [health.status, health.failure?.code]
+}
+
+const respondWith = (statusCode, text = '') =>
+  http.createServer((_, response) => response.writeHead(statusCode).end(text))
+
+test.each([
+  [
+    'resets the connection',
+    'http',
+    () => net.createServer((socket) => socket.destroy()),
+    'unreachable',
+    'reset',
+  ],
+  ['speaks HTTP/2', 'http', () => http2.createServer(), 'unreachable', 'not-http'],
+  ['does not speak TLS', 'https', () => respondWith(200), 'unreachable', 'expects-http'],
+  [
+    'has a self-signed certificate',
+    'https',
+    () => https.createServer(createCertificate()),
+    'unreachable',
+    'bad-certificate',
+  ],
+  ['returns 503', 'http', () => respondWith(503), 'http-error', 'server-error'],
+  ['is another service', 'http', () => respondWith(200, '<html>'), 'malformed', 'invalid-body'],
+  [
+    'sends 1,026 bytes and then hangs',
+    'http',
+    () => http.createServer((_, response) => void response.write('é'.repeat(513))),
+    'malformed',
+    'oversized-body',
+  ],
+])('a server that %s', async (_, scheme, createServer, status, code) => {
+  expect(await probe(`${scheme}://127.0.0.1:${await listen(createServer())}`)).toEqual([
+    status,
+    code,
+  ])
+})
+
+test.concurrent.each([
+  ['never responds', () => undefined],
+  ['never finishes its body', (_, response) => void response.write(READY)],
+])('a server that %s times out', async (_, listener) => {
+  const port = await listen(http.createServer(listener))
+  expect(await probe(`127.0.0.1:${port}`, '500ms')).toEqual(['timeout', 'response-timeout'])
+})
+
+test('a port that drops packets times out', async () => {
+  expect(await probe(`127.0.0.9:${await firewalledPort()}`, '200ms')).toEqual([
+    'timeout',
+    'connect-failed',
+  ])
+})
+
+test('a closed port refuses', async () => {
+  const server = net.createServer()
+  const port = await listen(server)
+  await once(server.close(), 'close')
+  expect(await probe(`127.0.0.1:${port}`)).toEqual(['unreachable', 'refused'])
+})
+
+test('redirects are not followed', async () => {
+  const server = http.createServer(({ url }, response) => {
+    if (url === '/sqs_health') response.writeHead(302, { location: '/ready' }).end()
+    else response.end(READY)
+  })
+  expect(await probe(`127.0.0.1:${await listen(server)}`)).toEqual(['http-error', 'login-required'])
+})
+
+test('the connection is closed after the probe', async () => {
+  const server = Object.assign(respondWith(200, READY), { keepAliveTimeout: 0 })
+  const closed = new Promise((resolve) =>
+    server.on('connection', (socket) => socket.on('close', resolve)),
+  )
+  expect(await probe(`127.0.0.1:${await listen(server)}`)).toEqual(['advertises', undefined])
+  await closed
+})
+
+test('a node can be behind HTTPS and a path', async ({ onTestFinished }) => {
+  nock.activate()
+  onTestFinished(() => nock.restore())
+  const reqheaders = { accept: 'application/json', 'user-agent': /./ }
+  nock('https://127.0.0.1', { reqheaders }).get('/kv1/sqs_health').reply(200, READY)
+  expect(await probe('https://127.0.0.1/kv1')).toEqual(['advertises', undefined])
+})

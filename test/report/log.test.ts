@@ -1,0 +1,40 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { Log } from '../../src/report/log.ts'
+import { createStream } from '../fakes/stream.ts'
+
+afterEach(() => vi.unstubAllEnvs())
+
+function capture(isTTY, env, write) {
+  for (const [name, value] of Object.entries({ TERM: 'xterm', NO_COLOR: '', ...env }))
+    vi.stubEnv(name, value)
+  const stream = createStream({ isTTY, columns: 8 })
+  write(new Log(stream))
+  return stream.text
+}
+
+test.each([
+  [true, {}, '\x1b[31mFailed\x1b[39m\n'],
+  [true, { NO_COLOR: '1' }, 'Failed\n'],
+  [true, { TERM: 'dumb' }, 'Failed\n'],
+  [false, {}, 'Failed\n'],
+])('color with isTTY %s and %j', (isTTY, env, text) => {
+  expect(capture(isTTY, env, (log) => log.write('Failed', 'failure'))).toBe(text)
+})
+
+test.each([
+  [true, '\r\x1b[KWaiting\r\x1b[Kchange\nWaiting\r\x1b[K'],
+  [false, 'change\n'],
+])('with isTTY %s, the status line stays below other output and never wraps', (isTTY, text) => {
+  const write = (log) => {
+    log.setStatusLine('Waiting, 5 s left')
+    log.write('change')
+    log.setStatusLine('')
+  }
+  expect(capture(isTTY, {}, write)).toBe(text)
+})
+
+test('removing backticks cannot assemble a workflow command', () => {
+  expect(capture(false, {}, (log) => log.write('`::error::a` #`#[error]b`'))).toBe(
+    ': :error::a # #[error]b\n',
+  )
+})
