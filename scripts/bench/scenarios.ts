@@ -1,0 +1,27 @@
+/** A healthy fake cluster, and what its Raft port does. */
+export interface Scenario {
+  raft: 'refusing' | 'answering' | 'firewalled'
+  hosts: string[]
+  /** How often each program is timed. */
+  runs: number
+}
+
+const TABLE: [nodes: number, raft: Scenario['raft'], runs: number][] = [
+  [3, 'refusing', 41],
+  [3, 'answering', 11],
+  [3, 'firewalled', 3],
+  [50, 'refusing', 11],
+  [50, 'answering', 11],
+  [500, 'refusing', 5],
+  [500, 'answering', 5],
+]
+
+/** Each scenario has its own loopback range, so all of them use the default ports. */
+export const SCENARIOS: Scenario[] = TABLE.map(([length, raft, runs], range) => ({
+  raft,
+  runs,
+  hosts: Array.from(
+    { length },
+    (_, n) => `127.${70 + range}.${Math.floor(n / 250)}.${(n % 250) + 1}`,
+  ),
+}))
