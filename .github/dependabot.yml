@@ -3,13 +3,13 @@ updates:
   - package-ecosystem: npm
     directory: /
     schedule:
-      interval: quarterly # A vulnerable package gets a pull request at once.
+      interval: quarterly # Security updates are not delayed by this.
     cooldown:
       default-days: 7
     groups:
       packages:
         patterns: ["*"]
-    ignore: # Newer ones do not run on the Node.js of our users, or not with the bundler.
+    ignore: # Newer majors don't support our users' Node.js versions, or the bundler.
       - dependency-name: undici
         update-types: [version-update:semver-major]
       - dependency-name: typescript

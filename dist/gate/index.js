@@ -3028,7 +3028,7 @@ const CLUSTER_MESSAGES = {
     'discovery-incomplete': {
         problem: 'discovery kept finding new members',
         detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
-        remediation: (context) => `List every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}, so that all are probed in the first wave.`,
+        remediation: (context) => `List every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
     },
     'too-many-nodes': {
         problem: 'the cluster exceeds the limit of 1,000 nodes',
@@ -3043,7 +3043,7 @@ function describeScope({ nodes, discovery }, context) {
         const discovered = nodes.filter(({ isListed }) => !isListed);
         const pronoun = discovered.length === 1 ? 'it' : 'them';
         return discovered.length > 0
-            ? `The cluster also reported ${(0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers}, so that the gate doesn't depend on discovery.`
+            ? `The cluster also reported ${(0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery.`
             : '';
     }
     const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(_policy_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .isLoopback */ .U9);
@@ -3118,12 +3118,14 @@ const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section}
 
 
 
-const lacksCapability = ({ evidence, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Does not advertise ${evidence}`;
+const lacksCapability = ({ evidence, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Its capability list lacks ${evidence}`;
 const refused = () => 'Connection refused';
 const reset = () => 'Connection closed before a complete response';
-const unresolved = () => 'Host name does not resolve';
+const unresolved = () => 'Hostname does not resolve';
 const httpStatus = ({ evidence }) => evidence;
-const viaProxy = ({ evidence, timeout }) => timeout ? `No response through the proxy within ${timeout}` : `Through the proxy, got ${evidence}`;
+const viaProxy = ({ evidence, timeout }) => timeout
+    ? `No response through the proxy within ${timeout}`
+    : `The request through the proxy failed with ${evidence}`;
 const DESCRIPTIONS = {
     'too-old': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
     'too-old-image': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
@@ -3133,12 +3135,12 @@ const DESCRIPTIONS = {
     refused: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
     'all-refused': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, refused],
     'tunnel-refused': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
-    'sqs-port-closed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notServingSqs, () => 'Connection refused, but the Raft port answers'],
+    'sqs-port-closed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notServingSqs, () => 'Connection refused, but the Raft port responds'],
     reset: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
     'tunnel-reset': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
     'server-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, httpStatus],
     'down-behind-proxy': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, viaProxy],
-    'not-a-member': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, ({ cause }) => `${cause}, and not reported as a cluster member`],
+    'not-a-member': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.downOrRemoved, ({ cause }) => `${cause}. It is not a Raft member`],
     'response-timeout': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
         ({ timeout }) => `Connected, but no complete response within ${timeout}`,
@@ -3149,12 +3151,12 @@ const DESCRIPTIONS = {
     ],
     'multiple-addresses': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
-        ({ evidence }) => `Host name resolves to several addresses: ${evidence}`,
+        ({ evidence }) => `Hostname resolves to several addresses: ${evidence}`,
     ],
     'dns-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
     'member-dns-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
-    'expects-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, () => 'The port does not speak TLS'],
-    'not-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, () => 'The port does not speak HTTP/1.1'],
+    'expects-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'The port does not speak TLS'],
+    'not-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'The port does not speak HTTP/1.1'],
     'bad-certificate': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
         ({ evidence }) => `TLS certificate rejected: ${evidence}`,
@@ -3162,7 +3164,7 @@ const DESCRIPTIONS = {
     'proxy-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ evidence }) => `Proxy error: ${evidence}`],
     'proxy-upstream-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, viaProxy],
     'request-failed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ evidence }) => `Request failed: ${evidence}`],
-    'expects-https': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, () => 'HTTP 400, because the port expects HTTPS'],
+    'expects-https': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
     'https-redirect': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, ({ evidence }) => `Redirects to ${evidence}`],
     'login-required': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
     'unexpected-status': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
@@ -3170,7 +3172,7 @@ const DESCRIPTIONS = {
     'oversized-body': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse, () => 'HTTP 200, but larger than 1,024 bytes'],
     'membership-mismatch': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
-        ({ members }) => `Reports only ${members} as members`,
+        ({ members }) => `Its member list has only ${members}`,
     ],
     'raft-unavailable': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
@@ -3223,21 +3225,26 @@ function writeHeadline(verdict, capability) {
     if (verdict.outcome !== 'passed-with-warning')
         return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`;
     const outages = groupByStatus(verdict.nodes).map((group) => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(group.map(_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et), 2)} ${(0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).predicate(group.length)}`);
-    return `Passed with a warning: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(outages)}, but the queues already exist (${countReady(verdict)})`;
+    return `Passed with a warning: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(outages)}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`;
 }
 function summarize(verdict, capability) {
-    const { nodes, clusterFailure } = verdict;
+    const { nodes } = verdict;
     const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``;
     const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).count(group.length));
-    const membershipFailures = nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) && node.failure).length;
-    const problem = clusterFailure
-        ? _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem
-        : membershipFailures > 0 && `${membershipFailures} failed the membership check`;
+    const problem = describeMembershipProblem(verdict);
     return [
         `${countReady(verdict)} for ${purpose}`,
         counts.length > 0 ? ` (${counts.join(', ')})` : '',
         problem ? `, ${counts.length > 0 ? 'and' : 'but'} ${problem}` : '',
     ].join('');
+}
+function describeMembershipProblem({ nodes, clusterFailure }) {
+    const codes = nodes.map(({ failure }) => failure?.code);
+    if (codes.includes('membership-mismatch'))
+        return 'the nodes disagree on cluster membership';
+    if (codes.includes('raft-unavailable'))
+        return 'a required Raft port returned no member list';
+    return clusterFailure && _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem;
 }
 function countReady({ nodes, discovery }) {
     const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
@@ -3449,8 +3456,9 @@ function describeChanges(before, after) {
 
 
 
-const warnAboutQueues = ({ queues }, context) => `The release can proceed because everything in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't create any other partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`;
+const warnAboutQueues = ({ queues }, context) => `The release can proceed because everything in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`;
 function explainQueues(verdict, context) {
+    const rule = `The gate tolerates a node that is down only if everything in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists as a partitioned queue.`;
     return [...(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$z)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
         if (state === 'partitioned')
             return [];
@@ -3458,9 +3466,10 @@ function explainQueues(verdict, context) {
         const result = failure ? (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .lowerFirst */ .oZ)((0,_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFailure */ .Ic)(failure)) : (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(evidence);
         return MESSAGES[state]({
             context,
+            rule,
             queues: nameQueues(queues),
             isOne: queues.length === 1,
-            lookupFailed: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}, so the outage blocks the release.**${node ? ` The lookup on ${(0,_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${result}.` : ''}`,
+            lookupFailed: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node ? ` The lookup on ${(0,_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${result}.` : ''}`,
             evidence,
             hasMajority: (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(verdict),
         });
@@ -3469,8 +3478,8 @@ function explainQueues(verdict, context) {
 const nameQueues = (queues) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(name)));
 const QUORUM_LOST = 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
 const MESSAGES = {
-    missing: ({ context, queues, isOne }) => `**${queues} ${isOne ? 'does' : 'do'} not exist yet, so the outage blocks the release.** Don't create a partitioned queue until all nodes are ready. If it should already exist, check the spelling in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
-    'not-partitioned': ({ context, queues, isOne }) => `**${queues} ${isOne ? 'is' : 'are'} not partitioned, so the outage blocks the release.** If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
+    missing: ({ context, queues, isOne, rule }) => `**${queues} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
+    'not-partitioned': ({ context, queues, isOne, rule }) => `**${queues} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
     unauthorized: ({ context, lookupFailed }) => {
         const names = context.isCli
             ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
@@ -3486,7 +3495,7 @@ const MESSAGES = {
             ? `${lookupFailed} A leader election may still be under way. Try again in a minute, or set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'wait', '5m')}.`
             : `${lookupFailed} Read the log of that node, and of any reverse proxy in front of it.`;
     },
-    'unexpected-response': ({ context, lookupFailed }) => `${lookupFailed} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. That exposes the SQS API unless elastickv requires authentication.`,
+    'unexpected-response': ({ context, lookupFailed }) => `${lookupFailed} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`,
     'no-response': ({ context, lookupFailed, hasMajority }) => `${lookupFailed} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${(0,_remediations_js__WEBPACK_IMPORTED_MODULE_2__/* .longerTimeout */ .JP)(context)}.` : QUORUM_LOST}`,
     'not-queried': ({ lookupFailed }) => `${lookupFailed} No node is ready, so none was queried.`,
 };
@@ -3501,23 +3510,26 @@ const MESSAGES = {
 /* harmony export */   JP: () => (/* binding */ longerTimeout),
 /* harmony export */   bs: () => (/* binding */ REMEDIATIONS)
 /* harmony export */ });
-/* unused harmony export adviseUpgrade */
+/* unused harmony exports adviseUpgrade, FLAG_CHANGE */
 /* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(301);
 /* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2822);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5655);
 
 
 
-const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If the cluster has no partitioned queues yet, upgrade one node at a time, and only while all other nodes are up. If it has any, or you aren't sure, read the runbook first, because an upgrade can make messages unrecoverable. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
+const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, don't upgrade yet, because that can make messages unrecoverable. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
+const FLAG_CHANGE = 'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.';
 const longerTimeout = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'timeout', (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
 const peers = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'peers');
 const downRunbook = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-down');
 const checkProcess = (context) => `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`;
-const checkSqsAddress = (context, where, ifNothing) => `To see where elastickv listens, run this ${where}: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
-   - If it shows a different port, put that port in ${peers(context)}, as in \`HOST:PORT\`.
-   - If it shows the address that was probed, the node is probably still loading its data or catching up. Wait a few minutes.
-   - If it shows \`localhost\` or \`127.0.0.1\`, only that host can connect. Binding to another address exposes the port, so check your firewall first. Change the flag on one node at a time.
-   - If it shows nothing, ${ifNothing}. ${downRunbook(context)}`;
+const checkSqsAddress = (context) => `To see where elastickv listens, run this on the host: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
+   - A different port: put that port in ${peers(context)}, as in \`HOST:PORT\`.
+   - The same port, on the probed address or all interfaces: the node is probably loading its data or catching up. Wait a few minutes.
+   - \`localhost\` or \`127.0.0.1\`: only the host itself can connect, so the flag has to change.
+   - No output: elastickv is not running there, or was started without the flag.
+
+   Binding beyond localhost exposes the SQS API, so check your firewall first. ${FLAG_CHANGE} ${downRunbook(context)}`;
 const useScheme = (scheme) => (context, nodes) => {
     const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .addressWithPort */ .s$)(url)}`);
     return `In ${peers(context)}, use ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
@@ -3532,25 +3544,25 @@ const bypassProxy = (context, nodes) => {
     const setting = context.isCli
         ? `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
         : `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
-    return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, it must be an HTTP proxy that allows this request.`;
+    return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
 };
 const REMEDIATIONS = {
-    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, follow the runbook. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
     'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
-    'not-a-member': (context, [node]) => `The members are ${(0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. If the node was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed and don't start it before reading the runbook. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'not-a-member': (context, [node]) => `The members are ${(0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
-    'all-refused': (context) => `When every node refuses, the port is often wrong. ${checkSqsAddress(context, 'on one of the hosts', 'elastickv is down or was started without that flag')}`,
-    'sqs-port-closed': (context) => checkSqsAddress(context, 'on that host', 'it was started without that flag. Add it, restarting one node at a time and only while all others are up'),
+    'all-refused': (context) => `When every node refuses, the port is often wrong. ${checkSqsAddress(context)}`,
+    'sqs-port-closed': checkSqsAddress,
     'tunnel-refused': () => 'This is a loopback address, so check the earlier step that should open the SSH tunnel or start the node. If it started a node, read the log of that node.',
     reset: checkProcess,
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
     'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${longerTimeout(context)}. ${downRunbook(context)}`,
     'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
-    'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running behind it, and read its log. ${downRunbook(context)}`,
+    'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running behind that, and read both logs. ${downRunbook(context)}`,
     'down-behind-proxy': (context, nodes) => `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
     'too-old': adviseUpgrade,
-    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this is a tunnel to a live node, read the runbook before you upgrade it. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
+    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
     'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, list the nodes individually instead of a load balancer or shared DNS name.`,
     'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect this runner to the network that resolves the name (for example, over a VPN), or use the IP address.`,
     'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that this runner can resolve.`,
@@ -3561,13 +3573,13 @@ const REMEDIATIONS = {
     'bad-certificate': (context) => `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
-    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. List an address that bypasses the proxy, or have it allow \`GET /sqs_health\` without a login. If you use ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'queues')}, it must also allow \`POST /\`, which exposes the SQS API unless elastickv requires authentication.`,
+    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. List an address that bypasses the proxy, or have it allow \`GET /sqs_health\` without authentication. The optional ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'queues')} lookup also needs \`POST /\`, but allow that only if elastickv itself requires authentication.`,
     'unexpected-status': checkResponder,
     'invalid-body': checkResponder,
     'oversized-body': checkResponder,
     'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
     'missing-capability': (context) => `Check the spelling of ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
-    'raft-unavailable': (context) => `Set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} to the port in the node's \`--address\` flag, or to all ports in \`--raftGroups\` if it has that flag. If this runner can't reach those ports, unset it rather than opening them. To see the flags, run this on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\``,
+    'raft-unavailable': (context) => `Compare ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. If a firewall blocks them, don't open it. Unset ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} instead, and list every node in ${peers(context)}, because the gate then can't find missing ones.`,
 };
 
 
@@ -3627,7 +3639,7 @@ function describeVerdict(verdict, context, timeline) {
         ],
     };
 }
-const HOW_TO_RERUN = 'After fixing a node, rerun this job (or requeue the pull request). After editing the workflow, start a new run, because a rerun uses the old file.';
+const HOW_TO_RERUN = 'After a fix, rerun this job. If you edited the workflow, start a new run instead, because a rerun uses the old file.';
 function toRow(node, failureTone) {
     const { health, failure, latencyMs, isListed } = node;
     const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable';
@@ -3650,9 +3662,7 @@ function describeError(error, { isCli }) {
             tone: 'failure',
             headline: 'Failed: invalid input, so no node was probed',
             advice: error.errors.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(line)),
-            closing: isCli
-                ? 'Run `htfifo-gate --help` for usage.'
-                : 'After setting a variable or secret, rerun this job. After editing the workflow, start a new run, because a rerun uses the old file.',
+            closing: isCli ? 'Run `htfifo-gate --help` for usage.' : HOW_TO_RERUN,
         };
     return {
         tone: 'failure',
@@ -3934,9 +3944,11 @@ const STATUS = {
     missingCapability: adjective('Missing the capability'),
     unhealthy: adjective('Unhealthy'),
     down: adjective('Down'),
+    downOrRemoved: adjective('Down or removed'),
     notResponding: adjective('Not responding'),
     notServingSqs: adjective('Not serving SQS'),
     unreachable: adjective('Unreachable'),
+    protocolError: noun('Protocol error', 'failed with a protocol error'),
     httpError: noun('HTTP error', 'returned an HTTP error'),
     invalidResponse: noun('Invalid response', 'returned an invalid response'),
     membershipError: noun('Membership error', 'failed the membership check'),

@@ -22,15 +22,16 @@ const nodes = spawn(process.execPath, [join(import.meta.dirname, 'serve.ts')], {
 await once(nodes.stdout, 'data')
 
 console.log(`Node.js ${process.version}, ${availableParallelism()} cores of ${cpus()[0]?.model}\n`)
-console.log('| Nodes | Raft port | Program | Median | Ratio to bare script | Peak memory |')
-console.log('| --: | --- | --- | --: | --: | --: |')
+console.log('Each cell: median time, ratio to the bare script, peak memory.\n')
+console.log('| Nodes | Raft port | Empty Node.js | Bare script | Gate | wait-on | curl |')
+console.log('| --: | --- | --- | --- | --- | --- | --- |')
 for (const scenario of SCENARIOS) benchmark(scenario)
 nodes.stdin.end()
 
 function benchmark({ hosts, raft, runs }: Scenario): void {
   const urls = hosts.map((host) => `http://${host}:9324/sqs_health`)
   const node = process.execPath
-  const commands = Object.entries({
+  const commands = Object.values({
     'empty Node.js': [node, scratch('empty.cjs')],
     'bare script': [node, join(import.meta.dirname, 'bare-http.cjs'), ...urls],
     gate: [node, 'dist/gate/index.js'],
@@ -58,23 +59,14 @@ function benchmark({ hosts, raft, runs }: Scenario): void {
   }
 
   // The programs take turns, so that a change in machine load affects all of them.
-  const rounds = Array.from({ length: runs }, () =>
-    commands.map(([, command]) => time(command, env)),
-  )
+  const rounds = Array.from({ length: runs }, () => commands.map((command) => time(command, env)))
   const medians = commands.map((_, column) => median(rounds.map((round) => round[column] ?? 0)))
   const [, bareMs = 0] = medians
-  for (const [column, [name, command]] of commands.entries()) {
+  const cells = commands.map((command, column) => {
     const ms = medians[column] ?? 0
-    const cells = [
-      hosts.length,
-      raft,
-      name,
-      `${Math.round(ms)} ms`,
-      (ms / bareMs).toFixed(2),
-      measureMemory(command, env),
-    ]
-    console.log(`| ${cells.join(' | ')} |`)
-  }
+    return `${Math.round(ms)} ms, ${(ms / bareMs).toFixed(2)}×, ${measureMemory(command, env)}`
+  })
+  console.log(`| ${[hosts.length, raft, ...cells].join(' | ')} |`)
 }
 
 /** Throws if the program fails, so a broken run can't count as a fast one. */

@@ -2,12 +2,12 @@
 export interface Scenario {
   raft: 'refusing' | 'answering' | 'firewalled'
   hosts: string[]
-  /** How often each program is timed. */
+  /** How many times each program runs. */
   runs: number
 }
 
 const TABLE: [nodes: number, raft: Scenario['raft'], runs: number][] = [
-  [3, 'refusing', 41],
+  [3, 'refusing', 51],
   [3, 'answering', 11],
   [3, 'firewalled', 3],
   [50, 'refusing', 11],

@@ -1,6 +1,6 @@
 import { type Context, runbook } from '../report/context.ts'
 import { nameNode } from '../report/names.ts'
-import { adviseUpgrade, longerTimeout } from '../report/remediations.ts'
+import { adviseUpgrade, FLAG_CHANGE, longerTimeout } from '../report/remediations.ts'
 import { code } from '../report/text.ts'
 import type { CanaryInputs, Failure, FailureCode } from './model.ts'
 
@@ -40,11 +40,11 @@ export const REMEDIATIONS: Record<FailureCode, (context: CanaryContext) => strin
   'no-leader': (context) =>
     `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${createRunbook(context)}`,
   'leader-not-mapped': (context) =>
-    `This node can't forward requests to the leader, so keep your services off it for now. The canary needs \`--raftSqsMap\` on every node, listing every node. Check whether that flag is missing or lacks the leader, and change it on one node at a time. ${createRunbook(context)}`,
+    `This node can't forward SQS calls to the leader, so your own clients will fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or lacks the leader. ${FLAG_CHANGE} ${createRunbook(context)}`,
   'peer-not-ready': (context) =>
-    `A node in elastickv's \`--raftSqsMap\` flag is down, removed or too old. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${createRunbook(context)}`,
+    `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${createRunbook(context)}`,
   'queue-not-mapped': (context) =>
-    `Check whether \`--sqsFifoPartitionMap\` has an entry for ${code(context.inputs.queue)} on every node. If it does, set the \`partitions\` input (now ${context.inputs.partitions}) to the number after its colon. If not, add the entry on one node at a time. ${createRunbook(context)}`,
+    `Check whether \`--sqsFifoPartitionMap\` has an entry for ${code(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${FLAG_CHANGE} ${createRunbook(context)}`,
   'too-old': (context) =>
     `The leader is too old, even though it advertises the capability. ${adviseUpgrade(context)}`,
   unauthorized: ({ inputs }) =>

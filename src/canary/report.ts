@@ -17,7 +17,7 @@ import { createMessages } from './operations.ts'
 
 /** Each reads well after "Could not". */
 const STEP_TITLES: Record<StepName, string> = {
-  cleanup: 'clean up after earlier runs',
+  cleanup: 'clear any leftover queue',
   create: 'create the queue',
   find: 'find the queue on every node',
   send: 'send messages',
@@ -41,12 +41,12 @@ export function toStepRow({ name, failure }: Step, gate: Verdict, inputs: Canary
   const queue = code(inputs.queue)
   const messageCount = createMessages(inputs.partitions).length
   const details: Record<StepName, string> = {
-    cleanup: `The cluster does not list ${queue}`,
+    cleanup: `No ${queue} remains`,
     create: `${queue} with ${inputs.partitions} partitions, through ${nameNodes(gate.nodes.slice(0, 1))}`,
     find: nameNodes(gate.nodes),
     send: `${messageCount} messages, each sent twice, rotating through the nodes`,
     receive: `${messageCount} messages, each exactly once and in group order`,
-    delete: `The cluster does not list ${queue}`,
+    delete: `No ${queue} remains`,
     finish: '',
   }
   return { tone: 'success', cells: [title, 'Passed', details[name]] }

@@ -30,7 +30,7 @@ export const CLUSTER_MESSAGES: Record<ClusterFailureCode, ClusterMessage> = {
     detail: (members) =>
       `Still unprobed after the limit of ${MAX_WAVES} waves of probes: ${members}`,
     remediation: (context) =>
-      `List every node in ${input(context, 'peers')}, so that all are probed in the first wave.`,
+      `List every node in ${input(context, 'peers')} so that all are probed in the first wave.`,
   },
   'too-many-nodes': {
     problem: 'the cluster exceeds the limit of 1,000 nodes',
@@ -53,7 +53,7 @@ export function describeScope({ nodes, discovery }: Evaluation, context: Context
     const discovered = nodes.filter(({ isListed }) => !isListed)
     const pronoun = discovered.length === 1 ? 'it' : 'them'
     return discovered.length > 0
-      ? `The cluster also reported ${nameNodes(discovered)}. Add ${pronoun} to ${peers}, so that the gate doesn't depend on discovery.`
+      ? `The cluster also reported ${nameNodes(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery.`
       : ''
   }
   const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(isLoopback)

@@ -16,13 +16,15 @@ interface MessageParameters {
 type Description = [Status, (parameters: MessageParameters) => string]
 
 const lacksCapability = ({ evidence, isLegacy }: MessageParameters) =>
-  isLegacy ? 'Answered `ok` without a capability list' : `Does not advertise ${evidence}`
+  isLegacy ? 'Answered `ok` without a capability list' : `Its capability list lacks ${evidence}`
 const refused = () => 'Connection refused'
 const reset = () => 'Connection closed before a complete response'
-const unresolved = () => 'Host name does not resolve'
+const unresolved = () => 'Hostname does not resolve'
 const httpStatus = ({ evidence }: MessageParameters) => evidence
 const viaProxy = ({ evidence, timeout }: MessageParameters) =>
-  timeout ? `No response through the proxy within ${timeout}` : `Through the proxy, got ${evidence}`
+  timeout
+    ? `No response through the proxy within ${timeout}`
+    : `The request through the proxy failed with ${evidence}`
 
 /** The Status and Detail columns for each failure: what was observed, never a guess at why. */
 const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
@@ -35,12 +37,12 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   refused: [STATUS.down, refused],
   'all-refused': [STATUS.unreachable, refused],
   'tunnel-refused': [STATUS.down, refused],
-  'sqs-port-closed': [STATUS.notServingSqs, () => 'Connection refused, but the Raft port answers'],
+  'sqs-port-closed': [STATUS.notServingSqs, () => 'Connection refused, but the Raft port responds'],
   reset: [STATUS.down, reset],
   'tunnel-reset': [STATUS.down, reset],
   'server-error': [STATUS.down, httpStatus],
   'down-behind-proxy': [STATUS.down, viaProxy],
-  'not-a-member': [STATUS.down, ({ cause }) => `${cause}, and not reported as a cluster member`],
+  'not-a-member': [STATUS.downOrRemoved, ({ cause }) => `${cause}. It is not a Raft member`],
   'response-timeout': [
     STATUS.notResponding,
     ({ timeout }) => `Connected, but no complete response within ${timeout}`,
@@ -53,12 +55,12 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
 
   'multiple-addresses': [
     STATUS.unreachable,
-    ({ evidence }) => `Host name resolves to several addresses: ${evidence}`,
+    ({ evidence }) => `Hostname resolves to several addresses: ${evidence}`,
   ],
   'dns-error': [STATUS.unreachable, unresolved],
   'member-dns-error': [STATUS.unreachable, unresolved],
-  'expects-http': [STATUS.unreachable, () => 'The port does not speak TLS'],
-  'not-http': [STATUS.unreachable, () => 'The port does not speak HTTP/1.1'],
+  'expects-http': [STATUS.protocolError, () => 'The port does not speak TLS'],
+  'not-http': [STATUS.protocolError, () => 'The port does not speak HTTP/1.1'],
   'bad-certificate': [
     STATUS.unreachable,
     ({ evidence }) => `TLS certificate rejected: ${evidence}`,
@@ -66,7 +68,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   'proxy-error': [STATUS.unreachable, ({ evidence }) => `Proxy error: ${evidence}`],
   'proxy-upstream-error': [STATUS.unreachable, viaProxy],
   'request-failed': [STATUS.unreachable, ({ evidence }) => `Request failed: ${evidence}`],
-  'expects-https': [STATUS.httpError, () => 'HTTP 400, because the port expects HTTPS'],
+  'expects-https': [STATUS.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
   'https-redirect': [STATUS.httpError, ({ evidence }) => `Redirects to ${evidence}`],
   'login-required': [STATUS.httpError, httpStatus],
   'unexpected-status': [STATUS.httpError, httpStatus],
@@ -75,7 +77,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
 
   'membership-mismatch': [
     STATUS.membershipError,
-    ({ members }) => `Reports only ${members} as members`,
+    ({ members }) => `Its member list has only ${members}`,
   ],
   'raft-unavailable': [
     STATUS.membershipError,

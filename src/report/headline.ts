@@ -13,25 +13,29 @@ export function writeHeadline(verdict: Verdict, capability: string): string {
   const outages = groupByStatus(verdict.nodes).map(
     (group) => `${joinItems(group.map(nameNode), 2)} ${statusOf(group[0]).predicate(group.length)}`,
   )
-  return `Passed with a warning: ${joinItems(outages)}, but the queues already exist (${countReady(verdict)})`
+  return `Passed with a warning: ${joinItems(outages)}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`
 }
 
 /** Sums up a poll, such as "1 of 3 nodes ready for partitioned FIFO queues (1 down, 1 too old)". */
 export function summarize(verdict: Verdict, capability: string): string {
-  const { nodes, clusterFailure } = verdict
+  const { nodes } = verdict
   const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``
   const counts = groupByStatus(nodes.filter((node) => !isReady(node))).map((group) =>
     statusOf(group[0]).count(group.length),
   )
-  const membershipFailures = nodes.filter((node) => isReady(node) && node.failure).length
-  const problem = clusterFailure
-    ? CLUSTER_MESSAGES[clusterFailure.code].problem
-    : membershipFailures > 0 && `${membershipFailures} failed the membership check`
+  const problem = describeMembershipProblem(verdict)
   return [
     `${countReady(verdict)} for ${purpose}`,
     counts.length > 0 ? ` (${counts.join(', ')})` : '',
     problem ? `, ${counts.length > 0 ? 'and' : 'but'} ${problem}` : '',
   ].join('')
+}
+
+function describeMembershipProblem({ nodes, clusterFailure }: Verdict): string | undefined {
+  const codes = nodes.map(({ failure }) => failure?.code)
+  if (codes.includes('membership-mismatch')) return 'the nodes disagree on cluster membership'
+  if (codes.includes('raft-unavailable')) return 'a required Raft port returned no member list'
+  return clusterFailure && CLUSTER_MESSAGES[clusterFailure.code].problem
 }
 
 function countReady({ nodes, discovery }: Verdict): string {

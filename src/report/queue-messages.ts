@@ -8,19 +8,21 @@ import { code, groupBy, joinItems, lowerFirst, untrusted } from './text.ts'
 
 /** The warning on a pass that relies on `queues`. */
 export const warnAboutQueues = ({ queues }: Verdict, context: Context): string =>
-  `The release can proceed because everything in ${input(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't create any other partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`
+  `The release can proceed because everything in ${input(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`
 
 /** Explains why `queues` did not let the gate pass despite an outage, in one item per reason. */
 export function explainQueues(verdict: Verdict, context: Context): string[] {
+  const rule = `The gate tolerates a node that is down only if everything in ${input(context, 'queues')} already exists as a partitioned queue.`
   return [...groupBy(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
     if (state === 'partitioned') return []
     const [{ node, evidence = '', failure }] = queues
     const result = failure ? lowerFirst(describeFailure(failure)) : untrusted(evidence)
     return MESSAGES[state]({
       context,
+      rule,
       queues: nameQueues(queues),
       isOne: queues.length === 1,
-      lookupFailed: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}, so the outage blocks the release.**${node ? ` The lookup on ${nameNode(node)} failed: ${result}.` : ''}`,
+      lookupFailed: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node ? ` The lookup on ${nameNode(node)} failed: ${result}.` : ''}`,
       evidence,
       hasMajority: hasMajority(verdict),
     })
@@ -32,6 +34,8 @@ const nameQueues = (queues: Queue[]) => joinItems(queues.map(({ name }) => code(
 interface MessageParameters {
   context: Context
   queues: string
+  /** The rule that the queues failed to satisfy. */
+  rule: string
   isOne: boolean
   /** The opening for a lookup without a definite answer. */
   lookupFailed: string
@@ -46,10 +50,10 @@ const MESSAGES: Record<
   Exclude<QueueState, 'partitioned'>,
   (parameters: MessageParameters) => string
 > = {
-  missing: ({ context, queues, isOne }) =>
-    `**${queues} ${isOne ? 'does' : 'do'} not exist yet, so the outage blocks the release.** Don't create a partitioned queue until all nodes are ready. If it should already exist, check the spelling in ${input(context, 'queues')}.`,
-  'not-partitioned': ({ context, queues, isOne }) =>
-    `**${queues} ${isOne ? 'is' : 'are'} not partitioned, so the outage blocks the release.** If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${input(context, 'queues')}.`,
+  missing: ({ context, queues, isOne, rule }) =>
+    `**${queues} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${input(context, 'queues')}.`,
+  'not-partitioned': ({ context, queues, isOne, rule }) =>
+    `**${queues} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${input(context, 'queues')}.`,
   unauthorized: ({ context, lookupFailed }) => {
     const names = context.isCli
       ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
@@ -65,7 +69,7 @@ const MESSAGES: Record<
       : `${lookupFailed} Read the log of that node, and of any reverse proxy in front of it.`
   },
   'unexpected-response': ({ context, lookupFailed }) =>
-    `${lookupFailed} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${input(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. That exposes the SQS API unless elastickv requires authentication.`,
+    `${lookupFailed} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${input(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`,
   'no-response': ({ context, lookupFailed, hasMajority }) =>
     `${lookupFailed} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${longerTimeout(context)}.` : QUORUM_LOST}`,
   'not-queried': ({ lookupFailed }) => `${lookupFailed} No node is ready, so none was queried.`,

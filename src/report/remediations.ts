@@ -8,7 +8,11 @@ type Remediation = (context: Context, nodes: RequiredNode[]) => string
 
 /** The upgrade advice, with its safety conditions. The canary gives the same. */
 export const adviseUpgrade = (context: Context): string =>
-  `Builds from before May 5, 2026 lose messages in partitioned queues. If the cluster has no partitioned queues yet, upgrade one node at a time, and only while all other nodes are up. If it has any, or you aren't sure, read the runbook first, because an upgrade can make messages unrecoverable. ${runbook(context, 'a-node-is-too-old')}`
+  `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, don't upgrade yet, because that can make messages unrecoverable. ${runbook(context, 'a-node-is-too-old')}`
+
+/** The safety condition for any change to a node's flags. */
+export const FLAG_CHANGE =
+  'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.'
 
 /** A `timeout` to try for a node that is slow. */
 export const longerTimeout = (context: Context): string =>
@@ -21,12 +25,14 @@ const checkProcess: Remediation = (context) =>
   `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`
 
 // The brackets in [-] keep grep from matching its own command line.
-const checkSqsAddress = (context: Context, where: string, ifNothing: string) =>
-  `To see where elastickv listens, run this ${where}: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
-   - If it shows a different port, put that port in ${peers(context)}, as in \`HOST:PORT\`.
-   - If it shows the address that was probed, the node is probably still loading its data or catching up. Wait a few minutes.
-   - If it shows \`localhost\` or \`127.0.0.1\`, only that host can connect. Binding to another address exposes the port, so check your firewall first. Change the flag on one node at a time.
-   - If it shows nothing, ${ifNothing}. ${downRunbook(context)}`
+const checkSqsAddress = (context: Context) =>
+  `To see where elastickv listens, run this on the host: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
+   - A different port: put that port in ${peers(context)}, as in \`HOST:PORT\`.
+   - The same port, on the probed address or all interfaces: the node is probably loading its data or catching up. Wait a few minutes.
+   - \`localhost\` or \`127.0.0.1\`: only the host itself can connect, so the flag has to change.
+   - No output: elastickv is not running there, or was started without the flag.
+
+   Binding beyond localhost exposes the SQS API, so check your firewall first. ${FLAG_CHANGE} ${downRunbook(context)}`
 
 const useScheme =
   (scheme: string): Remediation =>
@@ -49,7 +55,7 @@ const bypassProxy: Remediation = (context, nodes) => {
   const setting = context.isCli
     ? `${code(`no_proxy=${[...hosts].join()}`)} in the environment`
     : `${code(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``
-  return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, it must be an HTTP proxy that allows this request.`
+  return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`
 }
 
 /**
@@ -59,22 +65,17 @@ const bypassProxy: Remediation = (context, nodes) => {
  */
 export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'membership-mismatch': (context) =>
-    `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, follow the runbook. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
+    `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
   unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
 
   'down-after-not-ready': (context) =>
     `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
   'not-a-member': (context, [node]) =>
-    `The members are ${nameMembers(node?.failure?.members ?? [])}. If the node was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed and don't start it before reading the runbook. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
+    `The members are ${nameMembers(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
   refused: checkProcess,
   'all-refused': (context) =>
-    `When every node refuses, the port is often wrong. ${checkSqsAddress(context, 'on one of the hosts', 'elastickv is down or was started without that flag')}`,
-  'sqs-port-closed': (context) =>
-    checkSqsAddress(
-      context,
-      'on that host',
-      'it was started without that flag. Add it, restarting one node at a time and only while all others are up',
-    ),
+    `When every node refuses, the port is often wrong. ${checkSqsAddress(context)}`,
+  'sqs-port-closed': checkSqsAddress,
   'tunnel-refused': () =>
     'This is a loopback address, so check the earlier step that should open the SSH tunnel or start the node. If it started a node, read the log of that node.',
   reset: checkProcess,
@@ -85,13 +86,13 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'connect-failed': (context) =>
     `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
   'server-error': (context) =>
-    `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running behind it, and read its log. ${downRunbook(context)}`,
+    `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running behind that, and read both logs. ${downRunbook(context)}`,
   'down-behind-proxy': (context, nodes) =>
     `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
 
   'too-old': adviseUpgrade,
   'too-old-image': (context) =>
-    `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this is a tunnel to a live node, read the runbook before you upgrade it. ${runbook(context, 'a-node-is-too-old')}`,
+    `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${runbook(context, 'a-node-is-too-old')}`,
 
   'multiple-addresses': (context) =>
     `Each address could be a different node. In ${peers(context)}, list the nodes individually instead of a load balancer or shared DNS name.`,
@@ -110,7 +111,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'proxy-upstream-error': (context, nodes) =>
     `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
   'login-required': (context) =>
-    `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. List an address that bypasses the proxy, or have it allow \`GET /sqs_health\` without a login. If you use ${input(context, 'queues')}, it must also allow \`POST /\`, which exposes the SQS API unless elastickv requires authentication.`,
+    `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. List an address that bypasses the proxy, or have it allow \`GET /sqs_health\` without authentication. The optional ${input(context, 'queues')} lookup also needs \`POST /\`, but allow that only if elastickv itself requires authentication.`,
   'unexpected-status': checkResponder,
   'invalid-body': checkResponder,
   'oversized-body': checkResponder,
@@ -119,5 +120,5 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'missing-capability': (context) =>
     `Check the spelling of ${input(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${runbook(context, 'restart-or-upgrade-nodes')}`,
   'raft-unavailable': (context) =>
-    `Set ${input(context, 'raft-port')} to the port in the node's \`--address\` flag, or to all ports in \`--raftGroups\` if it has that flag. If this runner can't reach those ports, unset it rather than opening them. To see the flags, run this on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\``,
+    `Compare ${input(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. If a firewall blocks them, don't open it. Unset ${input(context, 'raft-port')} instead, and list every node in ${peers(context)}, because the gate then can't find missing ones.`,
 }

@@ -88,7 +88,7 @@ export function describeVerdict(verdict: Verdict, context: Context, timeline?: T
 
 /** GitHub reruns a job with its original workflow file, which surprises people. */
 export const HOW_TO_RERUN =
-  'After fixing a node, rerun this job (or requeue the pull request). After editing the workflow, start a new run, because a rerun uses the old file.'
+  'After a fix, rerun this job. If you edited the workflow, start a new run instead, because a rerun uses the old file.'
 
 function toRow(node: RequiredNode, failureTone: Tone): Row {
   const { health, failure, latencyMs, isListed } = node
@@ -115,9 +115,7 @@ export function describeError(error: unknown, { isCli }: Invocation): Report {
       tone: 'failure',
       headline: 'Failed: invalid input, so no node was probed',
       advice: error.errors.map((line) => code(line)),
-      closing: isCli
-        ? 'Run `htfifo-gate --help` for usage.'
-        : 'After setting a variable or secret, rerun this job. After editing the workflow, start a new run, because a rerun uses the old file.',
+      closing: isCli ? 'Run `htfifo-gate --help` for usage.' : HOW_TO_RERUN,
     }
   return {
     tone: 'failure',

@@ -1,42 +1,42 @@
 import { execFileSync } from 'node:child_process'
 
-/** What a commit changes: the new text of each file, or null if the file is deleted. */
+/** A commit: the new content of each file, or null to delete it. */
 export type Change = Record<string, string | null>
 
 export interface PullRequest {
-  /** What the base branch has when the pull request is opened. */
+  /** The base branch when the pull request is opened. */
   base: Change
   commits: Change[]
-  /** What stands before it in the merge queue. */
+  /** The change ahead of it in the merge queue. */
   ahead?: Change
 }
 
 export const env = {
   PATH: process.env.PATH,
-  // The tests do not depend on the settings of whoever runs them.
+  // Isolate the tests from the developer's settings.
   LANG: 'C.UTF-8',
   GIT_CONFIG_GLOBAL: '/dev/null',
   GIT_CONFIG_SYSTEM: '/dev/null',
 }
 
-/** Each letter of the input is one byte, so that a file can have any bytes. */
-export function git(folder: string, command: string, input = '') {
-  execFileSync('git', command.split(' '), { cwd: folder, env, input: Buffer.from(input, 'latin1') })
+/** Runs git with the isolated environment. */
+export function git(directory: string, command: string, input = '') {
+  execFileSync('git', command.split(' '), { cwd: directory, env, input })
 }
 
 /**
- * Writes the history of a pull request, with the commits that GitHub makes to test it. They are
- * branches of origin: NAME/merge is for the pull request itself and for a merge queue that merges,
- * NAME/squash and NAME/rebase are for the other merge queues. NAME/base is the base branch.
+ * Returns a fast-import stream for a pull request and the commits GitHub creates to test it, as
+ * branches of origin: NAME/base, NAME/merge (the pull request, or a merge queue that merges),
+ * NAME/squash and NAME/rebase (the other merge queue methods).
  */
-export function drawHistory(name: string, { base, commits, ahead = {} }: PullRequest): string {
+export function buildHistory(name: string, { base, commits, ahead = {} }: PullRequest): string {
   const all = Object.assign({}, ...commits)
   return [
     commit(`${name}/base`, base),
     commit(`${name}/head`, {}, `${name}/base`),
     ...commits.map((change) => commit(`${name}/head`, change)),
-    // Others merge a queue before the pull request is tested. While it is tested, they delete that
-    // queue and upgrade the nodes.
+    // Someone else adds a queue before the check starts. While it runs, they delete that queue and
+    // upgrade the nodes.
     commit(`${name}/base`, { 'queues/others.yml': 'PartitionCount: 2\n' }),
     commit(`${name}/ahead`, ahead, `${name}/base`),
     commit(`${name}/merge`, all, `${name}/ahead`, `${name}/head`),
@@ -47,19 +47,19 @@ export function drawHistory(name: string, { base, commits, ahead = {} }: PullReq
       'queues/others.yml': null,
       'deploy/node.yml': 'image: ghcr.io/bootjp/elastickv:new\n',
     }),
-    // Somebody pushes a tag that is called like the base branch.
+    // A tag with the same name as the base branch must not be mistaken for it.
     `reset refs/tags/origin/${name}/base\nfrom refs/remotes/origin/${name}/merge`,
   ].join('\n')
 }
 
-/** A commit for git fast-import. It continues its branch, or begins it on top of the parents. */
+/** A commit for git fast-import. It extends its branch, or starts it from the given parents. */
 function commit(branch: string, change: Change, ...parents: string[]) {
   const files = Object.entries(change).map(([path, text]) =>
     text === null ? `D ${path}` : `M 100644 inline ${path}\ndata ${text.length}\n${text}`,
   )
   return [
     `commit refs/remotes/origin/${branch}`,
-    'committer Somebody <somebody@example.com> 0 +0000',
+    'committer Test <test@example.com> 0 +0000',
     'data 0',
     ...parents.map((parent, i) => `${i ? 'merge' : 'from'} refs/remotes/origin/${parent}`),
     ...files,

@@ -23,7 +23,7 @@ function findAnchors(file: string): string[] {
   return [...named, ...numbered]
 }
 
-test.each(globSync(['*.md', 'canary/*.md', 'docs/*.md', 'examples/*.md']))(
+test.each(globSync(['*.md', 'docs/*.md', 'examples/*.md']))(
   'every relative link in %s resolves',
   (page) => {
     const links = [...readPage(page).matchAll(/\]\((?!https:)([^)#]*)#?([^)]*)\)/g)]

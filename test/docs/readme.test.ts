@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { listed, OLD, reporting } from '../builders/nodes.ts'
+import { summaryOf } from '../helpers/summary.ts'
 
 const readme = readFileSync('README.md', 'utf8')
 
@@ -10,4 +12,15 @@ test('the README has every input and its default', () => {
   const rows = [...section.matchAll(/^\| `(.+?)` \| (?:`(.+?)`|required)? ?\|/gm)]
   const defaults = Object.entries(inputs).map(([name, input]) => [name, input.default])
   expect(rows.map(([, name, value]) => [name, value])).toEqual(defaults)
+})
+
+test.each([
+  ['passing', [listed('kv01'), listed('kv02'), listed('kv03')]],
+  [
+    'failing',
+    reporting(['kv01', 'kv02', 'kv03'], [listed('kv01'), listed('kv02', OLD), listed('kv03')]),
+  ],
+])('the README shows the current summary of a %s run', (_, nodes) => {
+  const quoted = summaryOf(nodes).trim().replace(/^/gm, '> ').replace(/ $/gm, '')
+  expect(readme).toContain(quoted)
 })
