@@ -85,7 +85,7 @@ test.concurrent('reads credentials from HTFIFO_*, ignores AWS_*, and never print
     }),
     run(args, { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'hunter2' }),
     run(`${args} --secret-access-key=hunter2`),
-    run(`${args} --secret-access-key hunter2`),
+    run(`${args} --queues --secret-access-key hunter2/`),
     run(`${args} --secret-key=hunter2`),
   ])
   expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 1, 2, 2, 2])

@@ -56,7 +56,7 @@ function parseCommandLine(argv) {
         isJson: json,
         isVerbose: verbose,
         readInputs() {
-            const error = checkNodeVersion() ?? usageError;
+            const error = checkNodeVersion() ?? rejectCredentialOptions(argv) ?? usageError;
             if (error)
                 throw new _model_js__WEBPACK_IMPORTED_MODULE_1__/* .InputError */ .dz([error]);
             return (0,_inputs_js__WEBPACK_IMPORTED_MODULE_2__/* .readInputs */ .Ko)(createReader(command, argv));
@@ -72,8 +72,6 @@ function defineCommand() {
         const suffix = defaults[name] ? ` (default: ${defaults[name]})` : '';
         command.option(`--${name} <${argument}>`, description + suffix, collect);
     }
-    for (const name in VARIABLES)
-        command.addOption(new commander__WEBPACK_IMPORTED_MODULE_0__/* .Option */ .c$(`--${name} <value>`).argParser(collect).hideHelp());
     return command
         .option('--json', 'print the result as JSON, and progress on stderr')
         .option('--verbose', 'log every request on stderr')
@@ -113,9 +111,6 @@ function createReader(command, argv) {
                 : optionValues(name);
         },
     });
-    for (const name in VARIABLES)
-        if (optionValues(name).length > 0)
-            reader.reject(name, `set this environment variable instead of passing --${name}`);
     for (const argument of command.args) {
         const queue = /(?:^|[\s,;/])([\w-]+\.fifo)(?:$|[\s,;])/.exec(argument)?.[1];
         if (queue)
@@ -129,6 +124,10 @@ function joinPeers(args, lists, argv) {
     const positional = args.map((argument) => argument.trim() || '""').join(' ');
     const isOptionFirst = argv.findIndex((word) => word.startsWith('--peers')) < argv.indexOf(args[0] ?? '');
     return isOptionFirst ? [...lists, positional] : [positional, ...lists];
+}
+function rejectCredentialOptions(argv) {
+    const name = Object.keys(VARIABLES).find((name) => argv.some((word) => word.startsWith(`--${name}`)));
+    return (name && `--${name} is not an option. Set the environment variable ${VARIABLES[name]} instead`);
 }
 function checkNodeVersion() {
     const [major = 0, minor = 0, patch = 0] = process.versions.node.split('.').map(Number);

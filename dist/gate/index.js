@@ -145,7 +145,7 @@ function parseList(text, warn) {
         .split(/\r*\n|\r/);
     return readItems(lines.flatMap(tokenize), warn);
 }
-const IPV6_ADDRESS = /^\[[\da-f.]*:[\da-f:.]*\]/i;
+const IPV6_ADDRESS = /^\[[\da-f]*:[\da-f]*:[\da-f:.]*\]/i;
 function unwrapArray(text) {
     if (!text.startsWith('[') || IPV6_ADDRESS.test(text))
         return text;
@@ -279,10 +279,12 @@ function parsePort(text, alternative = '') {
 }
 function parseRaftPorts(values, warn) {
     const lists = values.map((value) => parseList(value, warn));
-    const lastNone = lists.findLastIndex((list) => /^none$/i.test(list.join()));
-    const items = lists.slice(lastNone + 1).flat();
+    const isNone = (list = []) => /^none$/i.test(list.join());
+    if (isNone(lists.at(-1)))
+        return { mode: 'off', ports: [] };
+    const items = lists.slice(lists.findLastIndex((list) => isNone(list)) + 1).flat();
     if (items.length === 0)
-        return lastNone < 0 ? DEFAULT_RAFT : { mode: 'off', ports: [] };
+        return DEFAULT_RAFT;
     const ports = items.map((item) => parsePort(item, ', or none by itself'));
     return { mode: 'strict', ports: [...new Set(ports)] };
 }
@@ -308,7 +310,8 @@ function parseQueueName(name) {
         return name;
     throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(name)}, which has ${name.length} characters. elastickv allows at most ${MAX_NAME_LENGTH}`);
 }
-const lastPathSegment = (item) => /^https?:\/\/.+\/([^/]+)\/?$/i.exec(item)?.[1] ?? item;
+const QUEUE_URL = /^https?:\/\/[\w.:[\]-]+(?:\/(?![^/]*\.fifo)[\w.-]+)*\/([\w.-]+)\/?$/i;
+const lastPathSegment = (item) => QUEUE_URL.exec(item)?.[1] ?? item;
 
 ;// CONCATENATED MODULE: ./src/inputs/inputs.ts
 
@@ -409,7 +412,8 @@ class InputReader {
     }
 }
 function quote(value) {
-    const text = value.length > 100 ? `${value.slice(0, 99)}…` : value;
+    const redacted = value.replace(/^.*@/s, '…@');
+    const text = redacted.length > 100 ? `${redacted.slice(0, 99)}…` : redacted;
     return `"${text.replace(/\p{C}/gu, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)}"`;
 }
 function expectMatch(text, pattern, expected) {
@@ -581,7 +585,8 @@ function findRetryable(queues, evaluation) {
     const canRecover = unconfirmed.every(({ state }) => state === 'unavailable') && hasMajority(evaluation);
     return canRecover ? unconfirmed.map(({ name }) => name) : [];
 }
-const hasMajority = ({ nodes }) => nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length > nodes.length / 2;
+const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) || node.membership.members.length > 0).length >
+    nodes.length / 2;
 
 
 /***/ }),
@@ -610,11 +615,10 @@ function planNextWave(probed, inputs) {
     if (exceedsNodeLimit(probed, cluster, hosts))
         return [];
     const port = inferSqsPort(inputs);
-    return [...hosts].map((host) => ({
-        name: '',
-        url: new URL(`http://${host}:${port}`),
-        isListed: false,
-    }));
+    const probedUrls = new Set(probed.map(({ url }) => url.href));
+    return [...new Set([...hosts, ...findRefusingHosts(probed, cluster)])]
+        .map((host) => ({ name: '', url: new URL(`http://${host}:${port}`), isListed: false }))
+        .filter(({ url }) => !probedUrls.has(url.href));
 }
 function checkLimits(probed, required, cluster) {
     const hosts = findUnprobedHosts(probed, cluster);
@@ -631,6 +635,12 @@ function findUnprobedHosts(probed, { members }) {
         if (!(0,model/* isBehindReverseProxy */.jI)(node))
             hosts.delete(node.url.hostname);
     return hosts;
+}
+function findRefusingHosts(probed, { members }) {
+    const memberHosts = new Set(members.map(({ host }) => host));
+    return probed
+        .filter(({ url, health }) => health.failure?.code === 'refused' && memberHosts.has(url.hostname))
+        .map(({ url }) => url.hostname);
 }
 function exceedsNodeLimit(probed, cluster, unprobed) {
     const discoveredCount = probed.filter(({ isListed }) => !isListed).length + unprobed.size;
@@ -687,10 +697,12 @@ function createAgreementCheck(probed, cluster, mode) {
         const members = mode === 'strict' ? node.membership.members : node.latestMembers;
         if (members.length === 0)
             return mode === 'strict' && (0,model/* isReady */.i_)(node) ? node.membership.failure : undefined;
+        const idCount = new Set(members.map(({ id }) => id)).size;
         const host = (0,identity/* hostOf */.w4)(node);
+        const reportsOnlyItself = idCount === 1 && members.every((member) => cluster.resolve(member) === host);
         const disagrees = mode === 'strict'
-            ? new Set(members.map(({ id }) => id)).size < cluster.hostsById.size
-            : claimedHosts.has(host) && members.every((member) => cluster.resolve(member) === host);
+            ? idCount < cluster.hostsById.size
+            : reportsOnlyItself && claimedHosts.has(host);
         return disagrees ? { code: 'membership-mismatch', members } : undefined;
     };
 }
@@ -708,6 +720,7 @@ function findHostsClaimedByOthers(probed, cluster) {
 
 ;// CONCATENATED MODULE: ./src/policy/coverage.ts
 
+
 function checkCoverage(required, cluster, discovery, mode) {
     const nodes = [...new Map(required.map((node) => [(0,identity/* endpointOf */.X5)(node), node])).values()];
     if (discovery === 'members') {
@@ -717,7 +730,7 @@ function checkCoverage(required, cluster, discovery, mode) {
     }
     if (discovery === 'count-only' && nodes.length < cluster.hostsById.size)
         return { code: 'unprobed-members', members: cluster.members };
-    const isLoneAddress = nodes.length === 1 && !nodes.every(identity/* isLoopback */.U9);
+    const isLoneAddress = nodes.length === 1 && nodes.every((node) => (0,model/* isReady */.i_)(node) && !(0,identity/* isLoopback */.U9)(node));
     if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
         return { code: 'single-node' };
     return undefined;
@@ -748,10 +761,10 @@ function createDiagnosis(required, cluster) {
     const { members, hosts } = cluster;
     const isStandalone = required.length === 1 && members.length < 2;
     const haveAllRefused = required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused');
-    const doPeersMatchMembers = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
+    const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
     const answered = required.filter((node) => (0,model/* isReady */.i_)(node) || (0,failures/* kindOf */.I)(node.health.failure) === 'not-ready');
     const workingProxies = new Set(answered.map(({ proxy }) => proxy).filter(Boolean));
-    const isNotAMember = (node) => doPeersMatchMembers &&
+    const isNotAMember = (node) => isAnyPeerAMember &&
         node.resolvedAddress !== undefined &&
         !(0,model/* isBehindReverseProxy */.jI)(node) &&
         !hosts.has(node.resolvedAddress);
@@ -821,7 +834,6 @@ const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotRea
 
 
 
-
 function evaluate(probed, mode) {
     const cluster = (0,identity/* mergeMembers */.qP)(probed);
     const discovery = classifyDiscovery(probed, cluster, mode);
@@ -830,7 +842,8 @@ function evaluate(probed, mode) {
     const checkAgreement = createAgreementCheck(probed, cluster, mode);
     const findFailure = (node) => {
         const failure = node.health.failure && diagnose(node, node.health.failure);
-        return !failure || (0,failures/* kindOf */.I)(failure) === 'outage' ? (checkAgreement(node) ?? failure) : failure;
+        const disagreement = checkAgreement(node);
+        return disagreement && failure ? { ...disagreement, cause: failure } : (disagreement ?? failure);
     };
     const raftIds = (0,identity/* findRaftIds */.zL)(cluster.members);
     const nodes = required.map((node) => ({
@@ -838,8 +851,7 @@ function evaluate(probed, mode) {
         raftId: raftIds.get(node.url.hostname),
         failure: findFailure(node),
     }));
-    const clusterFailure = checkLimits(probed, required, cluster) ??
-        (nodes.some(model/* isReady */.i_) ? checkCoverage(required, cluster, discovery, mode) : undefined);
+    const clusterFailure = checkLimits(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode);
     return { nodes, discovery, clusterFailure };
 }
 function decide(evaluation, queues = []) {
@@ -884,15 +896,8 @@ function parseHealth({ response, failure }, capability) {
         return failed('legacy', lacksCapability);
     const isOversized = response.body.length > http/* MAX_BODY_BYTES */.YK;
     const { capabilities, status = 'ok' } = (0,http/* parseJsonFields */.Xy)(response.body);
-    if (isOversized || !isStringArray(capabilities)) {
-        const code = isOversized ? 'oversized-body' : 'invalid-body';
-        const evidence = 'HTTP 200';
-        return failed('malformed', {
-            code: response.mayBeFromProxy ? 'proxy-error' : code,
-            evidence,
-            body,
-        });
-    }
+    if (isOversized || !isStringArray(capabilities))
+        return failed('malformed', { code: isOversized ? 'oversized-body' : 'invalid-body', body });
     if (status !== 'ok') {
         const body = typeof status === 'string' ? status : JSON.stringify(status);
         return failed('unhealthy', { code: 'unhealthy', body }, capabilities);
@@ -902,20 +907,20 @@ function parseHealth({ response, failure }, capability) {
     return { status: 'advertises', capabilities };
 }
 function classifyStatus({ statusCode, location = '', body, mayBeFromProxy, }) {
-    const as = (code) => ({
+    const withCode = (code) => ({
         code,
         evidence: `HTTP ${statusCode}`,
         body: location || `${body}`.trim(),
     });
     if (mayBeFromProxy)
-        return as((0,http/* isGatewayError */.xO)(statusCode) ? 'proxy-upstream-error' : 'proxy-error');
+        return withCode((0,http/* isGatewayError */.xO)(statusCode) ? 'proxy-upstream-error' : 'proxy-error');
     if (/^https:.*\/sqs_health$/.test(location))
         return { code: 'https-redirect', evidence: location };
     if (location || statusCode === 401 || statusCode === 403)
-        return as('login-required');
+        return withCode('login-required');
     if (statusCode === 400 && /https/i.test(`${body}`))
         return { code: 'expects-https' };
-    return as(statusCode >= 500 ? 'server-error' : 'unexpected-status');
+    return withCode(statusCode >= 500 ? 'server-error' : 'unexpected-status');
 }
 const isStringArray = (value) => Array.isArray(value) && value.every((item) => typeof item === 'string');
 const failed = (status, failure, capabilities = []) => ({
@@ -2268,7 +2273,9 @@ function decodeMember(entry) {
     if (cached)
         return cached;
     const readString = (field) => Buffer.concat(readField(entry, field)).toString();
-    const address = readString(2).replace(/^:/, '0.0.0.0:');
+    const address = readString(2)
+        .replace(/^:/, '0.0.0.0:')
+        .replace(/(?<=^.{300}).+/s, ' …');
     const member = { id: readString(1), host: URL.parse(`http://${address}`)?.hostname ?? address };
     if (decodedMembers.size >= 10 * model/* MAX_NODES */.nm)
         decodedMembers.clear();
@@ -2409,15 +2416,16 @@ async function sign(request, inputs) {
 
 
 const CONNECTIONS_PER_NODE = 4;
+const DEFINITE_STATES = ['partitioned', 'not-partitioned', 'missing'];
 async function lookUpQueues(node, names, inputs, network) {
     const answers = [];
     const pending = names.values();
-    let noResponse;
+    let lastError;
     async function work() {
         const connection = network.connect(node);
         for (const name of pending) {
-            if (noResponse) {
-                answers.push({ ...noResponse, name });
+            if (lastError) {
+                answers.push({ ...lastError, name });
                 continue;
             }
             const request = await sign(createLookupRequest(node, name), inputs);
@@ -2425,8 +2433,8 @@ async function lookUpQueues(node, names, inputs, network) {
             network.trace?.(result);
             const answer = { name, node, ...parseLookup(result) };
             answers.push(answer);
-            if (result.failure)
-                noResponse = answer;
+            if (!DEFINITE_STATES.includes(answer.state))
+                lastError = answer;
         }
         connection.close();
     }
@@ -2456,10 +2464,13 @@ function parseLookup({ response, failure }) {
     if (message === 'queue does not exist')
         return { state: 'missing' };
     const text = typeof message === 'string' ? message : `${body}`.trim();
-    const as = (state) => ({ state, evidence: `HTTP ${statusCode} ${text}`.trim() });
+    const withEvidence = (state) => ({
+        state,
+        evidence: `HTTP ${statusCode} ${text}`.trim(),
+    });
     if (statusCode === 403 && typeof type === 'string' && AUTH_ERROR.test(type))
-        return as('unauthorized');
-    return as(statusCode >= 500 ? 'unavailable' : 'unexpected-response');
+        return withEvidence('unauthorized');
+    return withEvidence(statusCode >= 500 ? 'unavailable' : 'unexpected-response');
 }
 
 ;// CONCATENATED MODULE: ./src/poll.ts
@@ -2696,11 +2707,19 @@ async function exchange(connection, request, deadline) {
 const loadHttps = () => (0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .withClockPaused */ .Xg)(() => process.getBuiltinModule('node:https'));
 const connectDirectly = (node) => {
     const client = node.url.protocol === 'https:' ? loadHttps() : (node_http__WEBPACK_IMPORTED_MODULE_1___default());
-    const lookup = (0,_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isBehindReverseProxy */ .jI)(node) ? _dns_js__WEBPACK_IMPORTED_MODULE_3__/* .lookupAnyHost */ .jr : _dns_js__WEBPACK_IMPORTED_MODULE_3__/* .lookupSingleHost */ .Dh;
     const agent = new client.Agent({ keepAlive: true });
-    let hasConnected = false;
+    let isResolving = false;
+    const lookup = (name, options, callback) => {
+        isResolving = true;
+        const resolve = (0,_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isBehindReverseProxy */ .jI)(node) ? _dns_js__WEBPACK_IMPORTED_MODULE_3__/* .lookupAnyHost */ .jr : _dns_js__WEBPACK_IMPORTED_MODULE_3__/* .lookupSingleHost */ .Dh;
+        resolve(name, options, (...result) => {
+            isResolving = false;
+            callback(...result);
+        });
+    };
     async function send({ method, url, headers, body }, { signal, timeoutMs }) {
         const request = client.request(url, { method, headers, agent, lookup, signal });
+        let hasConnected = false;
         request.once('socket', (socket) => {
             hasConnected = !socket.connecting;
             if (!hasConnected)
@@ -2708,19 +2727,25 @@ const connectDirectly = (node) => {
                     hasConnected = true;
                 });
         });
-        request.end(body);
         try {
-            const [response] = (await (0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'response'));
-            const { statusCode = 0, headers } = response;
-            const body = await readBody(response);
-            return { statusCode, location: headers.location, body, mayBeFromProxy: false };
+            return await readResponse(request.end(body));
         }
         catch (error) {
-            throw signal.aborted ? new _errors_js__WEBPACK_IMPORTED_MODULE_4__/* .ProbeError */ .B((0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .toTimeoutFailure */ .Pc)(hasConnected, timeoutMs)) : error;
+            if (!signal.aborted)
+                throw error;
+            throw new _errors_js__WEBPACK_IMPORTED_MODULE_4__/* .ProbeError */ .B(isResolving ? { code: 'dns-error', timeoutMs } : (0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .toTimeoutFailure */ .Pc)(hasConnected, timeoutMs));
         }
     }
     return { send, close: () => agent.destroy() };
 };
+async function readResponse(request) {
+    const events = [(0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'response'), (0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'upgrade')];
+    const [response, socket] = (await Promise.race(events));
+    socket?.destroy();
+    const { statusCode = 0, headers } = response;
+    const body = socket ? Buffer.alloc(0) : await readBody(response);
+    return { statusCode, location: headers.location, body, mayBeFromProxy: false };
+}
 async function readBody(stream) {
     let body = Buffer.alloc(0);
     for await (const chunk of stream) {
@@ -3121,7 +3146,7 @@ const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section}
 const lacksCapability = ({ evidence, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Its capability list lacks ${evidence}`;
 const refused = () => 'Connection refused';
 const reset = () => 'Connection closed before a complete response';
-const unresolved = () => 'Hostname does not resolve';
+const unresolved = ({ timeout }) => timeout ? `DNS lookup timed out after ${timeout}` : 'Hostname does not resolve';
 const httpStatus = ({ evidence }) => evidence;
 const viaProxy = ({ evidence, timeout }) => timeout
     ? `No response through the proxy within ${timeout}`
@@ -3172,7 +3197,7 @@ const DESCRIPTIONS = {
     'oversized-body': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse, () => 'HTTP 200, but larger than 1,024 bytes'],
     'membership-mismatch': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
-        ({ members }) => `Its member list has only ${members}`,
+        ({ members, cause }) => `${cause && `${cause}. `}Its member list has only ${members}`,
     ],
     'raft-unavailable': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
@@ -3187,16 +3212,16 @@ function statusOf({ failure, earlierFailure }) {
     return DESCRIPTIONS[failure.code][0];
 }
 const detailOf = (node) => node.failure ? describeFailure(node.failure, node) : '';
-function describeFailure(failure, node, showsBody = Boolean) {
+function describeFailure(failure, node, shouldQuote = Boolean) {
     const { code, evidence = '', members = [], cause, timeoutMs, body = '' } = failure;
     const detail = DESCRIPTIONS[code][1]({
         evidence: /^(HTTP )?\d+$/.test(evidence) ? evidence : (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(evidence),
         members: (0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(members, 2),
-        cause: cause ? describeFailure(cause, node, showsBody) : '',
+        cause: cause ? describeFailure(cause, node, shouldQuote) : '',
         timeout: timeoutMs ? (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(timeoutMs) : '',
         isLegacy: node?.health.status === 'legacy',
     });
-    return showsBody(body) ? `${detail}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(body)}` : detail;
+    return shouldQuote(body) ? `${detail}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(body)}` : detail;
 }
 
 
@@ -3313,14 +3338,14 @@ function toJsonDocument(report, verdict, inputs) {
     };
     return JSON.stringify(document, null, 2).replace(/#(?=#)|[^\n\P{C}]|[\u2028\u2029]/gu, (match) => match.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`));
 }
-function listNodes({ nodes, clusterFailure }, showsBody) {
+function listNodes({ nodes, clusterFailure }, shouldQuote) {
     const sharedFailure = nodes.every(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_) ? clusterFailure : undefined;
     const clusterDetail = sharedFailure ? (0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .describeClusterFailure */ .mY)(sharedFailure, 3) : '';
     return nodes.map((node) => {
         const { name, raftId, url, health, failure, latencyMs } = node;
-        const detail = failure ? (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFailure */ .Ic)(failure, node, showsBody) : clusterDetail;
+        const detail = failure ? (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFailure */ .Ic)(failure, node, shouldQuote) : clusterDetail;
         return {
-            name: name || raftId || (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .formatAddress */ .M0)(url),
+            name: name || raftId?.slice(0, 300) || (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .formatAddress */ .M0)(url),
             url: url.href,
             status: (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) && (failure || sharedFailure) ? 'raft-error' : health.status,
             capabilities: health.capabilities,
@@ -3411,11 +3436,11 @@ function collectStates({ nodes, clusterFailure }) {
         states.set(node.url.href, {
             name: (0,_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNode */ .et)(node),
             state: (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(node).label,
-            whenGone: 'No longer required',
+            finalState: 'No longer required',
         });
     if (clusterFailure) {
         const state = `Failed (${_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem})`;
-        states.set('cluster', { name: 'Membership check', state, whenGone: 'No longer failing' });
+        states.set('cluster', { name: 'Membership check', state, finalState: 'No longer failing' });
     }
     return states;
 }
@@ -3428,9 +3453,9 @@ function describeChanges(before, after) {
         if (state !== previous)
             changes.push(`${name}: ${previous ? `${previous} → ` : ''}${state}`);
     }
-    for (const [key, { name, state, whenGone }] of before ?? [])
+    for (const [key, { name, state, finalState }] of before ?? [])
         if (!after.has(key))
-            changes.push(`${name}: ${state} → ${whenGone}`);
+            changes.push(`${name}: ${state} → ${finalState}`);
     return changes;
 }
 
@@ -3469,7 +3494,7 @@ function explainQueues(verdict, context) {
             rule,
             queues: nameQueues(queues),
             isOne: queues.length === 1,
-            lookupFailed: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node ? ` The lookup on ${(0,_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${result}.` : ''}`,
+            opening: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node ? ` The lookup on ${(0,_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${result}.` : ''}`,
             evidence,
             hasMajority: (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(verdict),
         });
@@ -3480,24 +3505,26 @@ const QUORUM_LOST = 'At least half of the nodes are down, so the cluster has pro
 const MESSAGES = {
     missing: ({ context, queues, isOne, rule }) => `**${queues} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
     'not-partitioned': ({ context, queues, isOne, rule }) => `**${queues} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
-    unauthorized: ({ context, lookupFailed }) => {
+    unauthorized: ({ context, opening }) => {
         const names = context.isCli
             ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
             : 'the inputs `access-key-id` and `secret-access-key`';
         return context.inputs.credentials
-            ? `${lookupFailed} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
-            : `${lookupFailed} elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.`;
+            ? `${opening} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
+            : `${opening} elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.`;
     },
-    unavailable: ({ context, lookupFailed, evidence, hasMajority }) => {
+    unavailable: ({ context, opening, evidence, hasMajority }) => {
         if (!hasMajority)
-            return `${lookupFailed} ${QUORUM_LOST}`;
+            return `${opening} ${QUORUM_LOST}`;
+        if (evidence.includes('leader address not found'))
+            return `${opening} Without \`--raftSqsMap\`, only the leader can answer, and it didn't. Check that the leader serves SQS and is in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}, then try again.`;
         return evidence.includes('leader')
-            ? `${lookupFailed} A leader election may still be under way. Try again in a minute, or set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'wait', '5m')}.`
-            : `${lookupFailed} Read the log of that node, and of any reverse proxy in front of it.`;
+            ? `${opening} A leader election may still be under way. Try again in a minute, or set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'wait', '5m')}.`
+            : `${opening} Read the log of that node, and of any reverse proxy in front of it.`;
     },
-    'unexpected-response': ({ context, lookupFailed }) => `${lookupFailed} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`,
-    'no-response': ({ context, lookupFailed, hasMajority }) => `${lookupFailed} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${(0,_remediations_js__WEBPACK_IMPORTED_MODULE_2__/* .longerTimeout */ .JP)(context)}.` : QUORUM_LOST}`,
-    'not-queried': ({ lookupFailed }) => `${lookupFailed} No node is ready, so none was queried.`,
+    'unexpected-response': ({ context, opening }) => `${opening} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`,
+    'no-response': ({ context, opening, hasMajority }) => `${opening} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${(0,_remediations_js__WEBPACK_IMPORTED_MODULE_2__/* .suggestTimeout */ .QD)(context)}.` : QUORUM_LOST}`,
+    'not-queried': ({ opening }) => `${opening} No node is ready, so none was queried.`,
 };
 
 
@@ -3507,7 +3534,7 @@ const MESSAGES = {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   JP: () => (/* binding */ longerTimeout),
+/* harmony export */   QD: () => (/* binding */ suggestTimeout),
 /* harmony export */   bs: () => (/* binding */ REMEDIATIONS)
 /* harmony export */ });
 /* unused harmony exports adviseUpgrade, FLAG_CHANGE */
@@ -3519,7 +3546,7 @@ const MESSAGES = {
 
 const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, don't upgrade yet, because that can make messages unrecoverable. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
 const FLAG_CHANGE = 'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.';
-const longerTimeout = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'timeout', (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
+const suggestTimeout = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'timeout', (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
 const peers = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'peers');
 const downRunbook = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-down');
 const checkProcess = (context) => `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`;
@@ -3538,7 +3565,9 @@ const useSqsPort = (context, nodes) => {
     const hasTriedDefault = nodes.some(({ url }) => url.port === '9324');
     return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ' (usually port 9324)'}.`;
 };
-const checkResponder = (context, nodes) => `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`;
+const checkResponder = (context, nodes) => nodes.some(({ proxy }) => proxy)
+    ? `Another service or the runner's proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
+    : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`;
 const bypassProxy = (context, nodes) => {
     const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)]);
     const setting = context.isCli
@@ -3557,7 +3586,7 @@ const REMEDIATIONS = {
     'tunnel-refused': () => 'This is a loopback address, so check the earlier step that should open the SSH tunnel or start the node. If it started a node, read the log of that node.',
     reset: checkProcess,
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
-    'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${longerTimeout(context)}. ${downRunbook(context)}`,
+    'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
     'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
     'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running behind that, and read both logs. ${downRunbook(context)}`,
     'down-behind-proxy': (context, nodes) => `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,

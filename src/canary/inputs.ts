@@ -12,7 +12,7 @@ export function readCanaryInputs(reader: InputReader): CanaryInputs {
     queues: [], // The canary always creates a queue, so every node must be ready.
     queue: reader.read('queue', 'htfifo-canary.fifo', parseQueueName),
     partitions: reader.read('partitions', '4', parsePartitions),
-    // Unlike in the gate, half a key is no error. It counts as no credentials.
+    // Unlike the gate, the canary accepts one input without the other, and ignores it.
     credentials: accessKeyId && secretAccessKey ? { accessKeyId, secretAccessKey } : undefined,
   }
   reader.throwErrors()

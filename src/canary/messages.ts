@@ -1,6 +1,6 @@
 import { type Context, runbook } from '../report/context.ts'
 import { nameNode } from '../report/names.ts'
-import { adviseUpgrade, FLAG_CHANGE, longerTimeout } from '../report/remediations.ts'
+import { adviseUpgrade, FLAG_CHANGE, suggestTimeout } from '../report/remediations.ts'
 import { code } from '../report/text.ts'
 import type { CanaryInputs, Failure, FailureCode } from './model.ts'
 
@@ -60,7 +60,7 @@ export const REMEDIATIONS: Record<FailureCode, (context: CanaryContext) => strin
   'foreign-queue': () =>
     'The canary did not touch it. Set the `queue` input to an unused name, such as `htfifo-canary-2.fifo`.',
   timeout: (context) =>
-    `Read the elastickv log there. If the node is healthy but slow or far away, set ${longerTimeout(context)}. ${runbook(context, 'a-node-is-down')}`,
+    `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${runbook(context, 'a-node-is-down')}`,
   'request-failed': (context) =>
     `Check whether elastickv is running there, and read its log. A reverse proxy in front of it must allow \`POST /\`. ${runbook(context, 'a-node-is-down')}`,
   canceled: () => 'Rerun this job if you still need the result.',

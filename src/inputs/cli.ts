@@ -47,7 +47,7 @@ export function parseCommandLine(argv: string[]): Invocation & { readInputs: () 
     isJson: json,
     isVerbose: verbose,
     readInputs() {
-      const error = checkNodeVersion() ?? usageError
+      const error = checkNodeVersion() ?? rejectCredentialOptions(argv) ?? usageError
       if (error) throw new InputError([error])
       return readInputs(createReader(command, argv))
     },
@@ -63,9 +63,6 @@ function defineCommand(): Command {
     const suffix = defaults[name] ? ` (default: ${defaults[name]})` : ''
     command.option(`--${name} <${argument}>`, description + suffix, collect)
   }
-  // Declared only to be rejected. Otherwise, the secret would be parsed as a node.
-  for (const name in VARIABLES)
-    command.addOption(new Option(`--${name} <value>`).argParser(collect).hideHelp())
   return command
     .option('--json', 'print the result as JSON, and progress on stderr')
     .option('--verbose', 'log every request on stderr')
@@ -108,9 +105,6 @@ function createReader(command: Command, argv: string[]): InputReader {
     },
   })
 
-  for (const name in VARIABLES)
-    if (optionValues(name).length > 0)
-      reader.reject(name, `set this environment variable instead of passing --${name}`)
   for (const argument of command.args) {
     const queue = /(?:^|[\s,;/])([\w-]+\.fifo)(?:$|[\s,;])/.exec(argument)?.[1]
     if (queue)
@@ -130,6 +124,16 @@ function joinPeers(args: string[], lists: string[], argv: string[]): string[] {
   const isOptionFirst =
     argv.findIndex((word) => word.startsWith('--peers')) < argv.indexOf(args[0] ?? '')
   return isOptionFirst ? [...lists, positional] : [positional, ...lists]
+}
+
+/** Checks the raw arguments, because a secret could be parsed as a node or a value, and echoed. */
+function rejectCredentialOptions(argv: string[]): string | undefined {
+  const name = Object.keys(VARIABLES).find((name) =>
+    argv.some((word) => word.startsWith(`--${name}`)),
+  )
+  return (
+    name && `--${name} is not an option. Set the environment variable ${VARIABLES[name]} instead`
+  )
 }
 
 /** An older Node.js would fail later with a confusing error. */

@@ -18,7 +18,7 @@ export function parseList(text: string, warn: Warn): string[] {
   return readItems(lines.flatMap(tokenize), warn)
 }
 
-const IPV6_ADDRESS = /^\[[\da-f.]*:[\da-f:.]*\]/i
+const IPV6_ADDRESS = /^\[[\da-f]*:[\da-f]*:[\da-f:.]*\]/i
 
 /** Turns `["a","b"]`, or a YAML flow sequence such as `[a, b]`, into a comma-separated list. */
 function unwrapArray(text: string): string {

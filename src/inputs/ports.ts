@@ -12,12 +12,13 @@ export function parsePort(text: string, alternative = ''): number {
   throw new InvalidValue(`found ${quote(text)}, expected a port from 1 to 65535${alternative}`)
 }
 
-/** Parses and joins the values of `raft-port`. `none` overrides the values before it. */
+/** Parses and joins the values of `raft-port`. `none` discards the values before it, and applies only if it is last. */
 export function parseRaftPorts(values: string[], warn: Warn): Inputs['raft'] {
   const lists = values.map((value) => parseList(value, warn))
-  const lastNone = lists.findLastIndex((list) => /^none$/i.test(list.join()))
-  const items = lists.slice(lastNone + 1).flat()
-  if (items.length === 0) return lastNone < 0 ? DEFAULT_RAFT : { mode: 'off', ports: [] }
+  const isNone = (list: string[] = []) => /^none$/i.test(list.join())
+  if (isNone(lists.at(-1))) return { mode: 'off', ports: [] }
+  const items = lists.slice(lists.findLastIndex((list) => isNone(list)) + 1).flat()
+  if (items.length === 0) return DEFAULT_RAFT
   const ports = items.map((item) => parsePort(item, ', or none by itself'))
   return { mode: 'strict', ports: [...new Set(ports)] }
 }

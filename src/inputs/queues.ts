@@ -25,6 +25,8 @@ export function parseQueueName(name: string): string {
   )
 }
 
+// Strict, so that two URLs with an unknown separator can't be read as one.
+const QUEUE_URL = /^https?:\/\/[\w.:[\]-]+(?:\/(?![^/]*\.fifo)[\w.-]+)*\/([\w.-]+)\/?$/i
+
 /** SQS clients identify a queue by its URL. Anything else is returned as is. */
-const lastPathSegment = (item: string): string =>
-  /^https?:\/\/.+\/([^/]+)\/?$/i.exec(item)?.[1] ?? item
+const lastPathSegment = (item: string): string => QUEUE_URL.exec(item)?.[1] ?? item

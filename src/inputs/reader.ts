@@ -55,7 +55,8 @@ export class InputReader {
 
 /** Quotes a value for an error message: truncated, and with invisible characters spelled out. */
 export function quote(value: string): string {
-  const text = value.length > 100 ? `${value.slice(0, 99)}…` : value
+  const redacted = value.replace(/^.*@/s, '…@') // What precedes an @ may be a password.
+  const text = redacted.length > 100 ? `${redacted.slice(0, 99)}…` : redacted
   return `"${text.replace(/\p{C}/gu, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)}"`
 }
 

@@ -17,11 +17,14 @@ export function createAgreementCheck(
     if (members.length === 0)
       return mode === 'strict' && isReady(node) ? node.membership.failure : undefined
 
+    const idCount = new Set(members.map(({ id }) => id)).size
     const host = hostOf(node)
+    const reportsOnlyItself =
+      idCount === 1 && members.every((member) => cluster.resolve(member) === host)
     const disagrees =
       mode === 'strict'
-        ? new Set(members.map(({ id }) => id)).size < cluster.hostsById.size
-        : claimedHosts.has(host) && members.every((member) => cluster.resolve(member) === host)
+        ? idCount < cluster.hostsById.size
+        : reportsOnlyItself && claimedHosts.has(host)
     return disagrees ? { code: 'membership-mismatch', members } : undefined
   }
 }

@@ -1,10 +1,11 @@
-import type {
-  ClusterFailureCode,
-  Discovery,
-  Failure,
-  Member,
-  ProbeResult,
-  RaftMode,
+import {
+  type ClusterFailureCode,
+  type Discovery,
+  type Failure,
+  isReady,
+  type Member,
+  type ProbeResult,
+  type RaftMode,
 } from '../model.ts'
 import { type Cluster, endpointOf, hostOf, isLoopback } from './identity.ts'
 
@@ -25,7 +26,8 @@ export function checkCoverage(
     return { code: 'unprobed-members', members: cluster.members }
 
   // A lone address may be a load balancer. On the loopback, it is usually an image under test.
-  const isLoneAddress = nodes.length === 1 && !nodes.every(isLoopback)
+  const isLoneAddress =
+    nodes.length === 1 && nodes.every((node) => isReady(node) && !isLoopback(node))
   if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
     return { code: 'single-node' }
   return undefined

@@ -13,7 +13,7 @@ export function createDiagnosis(
   const isStandalone = required.length === 1 && members.length < 2
   const haveAllRefused =
     required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused')
-  const doPeersMatchMembers = required.some((node) => node.isListed && hosts.has(hostOf(node)))
+  const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has(hostOf(node)))
   const answered = required.filter(
     (node) => isReady(node) || kindOf(node.health.failure) === 'not-ready',
   )
@@ -21,7 +21,7 @@ export function createDiagnosis(
 
   // A reverse proxy or an unresolved name could still lead to a member.
   const isNotAMember = (node: Observation) =>
-    doPeersMatchMembers &&
+    isAnyPeerAMember &&
     node.resolvedAddress !== undefined &&
     !isBehindReverseProxy(node) &&
     !hosts.has(node.resolvedAddress)

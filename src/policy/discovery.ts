@@ -14,12 +14,12 @@ export function planNextWave(probed: Observation[], inputs: Inputs): ClusterNode
   const cluster = mergeMembers(probed)
   const hosts = findUnprobedHosts(probed, cluster)
   if (exceedsNodeLimit(probed, cluster, hosts)) return []
+
   const port = inferSqsPort(inputs)
-  return [...hosts].map((host) => ({
-    name: '',
-    url: new URL(`http://${host}:${port}`),
-    isListed: false,
-  }))
+  const probedUrls = new Set(probed.map(({ url }) => url.href))
+  return [...new Set([...hosts, ...findRefusingHosts(probed, cluster)])]
+    .map((host) => ({ name: '', url: new URL(`http://${host}:${port}`), isListed: false }))
+    .filter(({ url }) => !probedUrls.has(url.href))
 }
 
 /** Returns a failure if discovery stopped at the limit on nodes or on waves. */
@@ -47,7 +47,17 @@ function findUnprobedHosts(probed: Observation[], { members }: Cluster): Set<str
   return hosts
 }
 
-/** Doesn't add listed and discovered nodes, because they may be the same under different names. */
+/** A member whose listed port refuses may be running, too old, on the port that the others use. */
+function findRefusingHosts(probed: Observation[], { members }: Cluster): string[] {
+  const memberHosts = new Set(members.map(({ host }) => host))
+  return probed
+    .filter(
+      ({ url, health }) => health.failure?.code === 'refused' && memberHosts.has(url.hostname),
+    )
+    .map(({ url }) => url.hostname)
+}
+
+/** Counts listed and discovered nodes separately, because they may be the same under other names. */
 function exceedsNodeLimit(probed: Observation[], cluster: Cluster, unprobed: Set<string>): boolean {
   const discoveredCount = probed.filter(({ isListed }) => !isListed).length + unprobed.size
   return (

@@ -2,7 +2,7 @@ import { type Failure, isReady, type Member, type Observation, type ProbeResult 
 import { kindOf } from './failures.ts'
 import { endpointOf } from './identity.ts'
 
-/** What a run remembers between polls, so that a node can't drop out of sight by going quiet. */
+/** What a run remembers between polls, so that a node stays required after it stops responding. */
 export interface History {
   /** Each node's latest member list, by URL. It counts only in polls that probe that node. */
   memberLists: ReadonlyMap<string, Member[]>

@@ -1,6 +1,6 @@
 import { type Evaluation, isReady, type Queue, type QueueState } from '../model.ts'
 
-/** Lower wins. Nodes of one cluster agree, but `peers` may mix two, so a "no" outranks a "yes". */
+/** Lower wins. Nodes of one cluster agree, but `peers` may mix two, so `missing` outranks `partitioned`. */
 const PRECEDENCE: Record<QueueState, number> = {
   missing: 0,
   'not-partitioned': 1,
@@ -30,6 +30,7 @@ export function findRetryable(queues: Queue[], evaluation: Evaluation): string[]
   return canRecover ? unconfirmed.map(({ name }) => name) : []
 }
 
-/** Whether more than half of the nodes are ready, which an election needs. */
+/** Whether more than half of the nodes are up, which an election needs. */
 export const hasMajority = ({ nodes }: Evaluation): boolean =>
-  nodes.filter(isReady).length > nodes.length / 2
+  nodes.filter((node) => isReady(node) || node.membership.members.length > 0).length >
+  nodes.length / 2

@@ -1,11 +1,10 @@
-import {
-  type Evaluation,
-  isReady,
-  type Observation,
-  type PartitionedQueue,
-  type Queue,
-  type RaftMode,
-  type Verdict,
+import type {
+  Evaluation,
+  Observation,
+  PartitionedQueue,
+  Queue,
+  RaftMode,
+  Verdict,
 } from '../model.ts'
 import { createAgreementCheck } from './agreement.ts'
 import { checkCoverage } from './coverage.ts'
@@ -25,8 +24,9 @@ export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {
   const checkAgreement = createAgreementCheck(probed, cluster, mode)
   const findFailure = (node: Observation) => {
     const failure = node.health.failure && diagnose(node, node.health.failure)
-    // `queues` can excuse an outage, so an outage must not hide a membership failure.
-    return !failure || kindOf(failure) === 'outage' ? (checkAgreement(node) ?? failure) : failure
+    // A split cluster takes priority: neither `queues` nor advice to upgrade is safe for it.
+    const disagreement = checkAgreement(node)
+    return disagreement && failure ? { ...disagreement, cause: failure } : (disagreement ?? failure)
   }
   const raftIds = findRaftIds(cluster.members)
   const nodes = required.map((node) => ({
@@ -36,8 +36,7 @@ export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {
   }))
 
   const clusterFailure =
-    checkLimits(probed, required, cluster) ??
-    (nodes.some(isReady) ? checkCoverage(required, cluster, discovery, mode) : undefined)
+    checkLimits(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode)
   return { nodes, discovery, clusterFailure }
 }
 

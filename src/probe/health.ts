@@ -15,7 +15,7 @@ export const createHealthRequest = (node: ClusterNode): HttpRequest => ({
   headers: { accept: 'application/json' },
 })
 
-/** Interprets a health probe. Only an explicit, well-formed yes is `advertises`. */
+/** Interprets a health probe. Only a well-formed response that lists the capability is `advertises`. */
 export function parseHealth({ response, failure }: Exchange, capability: string): Health {
   if (!response) return failed(failure.timeoutMs ? 'timeout' : 'unreachable', failure)
   if (response.statusCode !== 200) return failed('http-error', classifyStatus(response))
@@ -29,15 +29,8 @@ export function parseHealth({ response, failure }: Exchange, capability: string)
 
   const isOversized = response.body.length > MAX_BODY_BYTES
   const { capabilities, status = 'ok' } = parseJsonFields(response.body)
-  if (isOversized || !isStringArray(capabilities)) {
-    const code = isOversized ? 'oversized-body' : 'invalid-body'
-    const evidence = 'HTTP 200'
-    return failed('malformed', {
-      code: response.mayBeFromProxy ? 'proxy-error' : code,
-      evidence,
-      body,
-    })
-  }
+  if (isOversized || !isStringArray(capabilities))
+    return failed('malformed', { code: isOversized ? 'oversized-body' : 'invalid-body', body })
   if (status !== 'ok') {
     const body = typeof status === 'string' ? status : JSON.stringify(status)
     return failed('unhealthy', { code: 'unhealthy', body }, capabilities)
@@ -54,18 +47,19 @@ function classifyStatus({
   body,
   mayBeFromProxy,
 }: HttpResponse): Failure {
-  const as = (code: NodeFailureCode): Failure => ({
+  const withCode = (code: NodeFailureCode): Failure => ({
     code,
     evidence: `HTTP ${statusCode}`,
     body: location || `${body}`.trim(),
   })
-  if (mayBeFromProxy) return as(isGatewayError(statusCode) ? 'proxy-upstream-error' : 'proxy-error')
+  if (mayBeFromProxy)
+    return withCode(isGatewayError(statusCode) ? 'proxy-upstream-error' : 'proxy-error')
   if (/^https:.*\/sqs_health$/.test(location)) return { code: 'https-redirect', evidence: location }
   // Any other redirect usually leads to a login page.
-  if (location || statusCode === 401 || statusCode === 403) return as('login-required')
+  if (location || statusCode === 401 || statusCode === 403) return withCode('login-required')
   // nginx and Go answer like this when an HTTPS port receives plain HTTP.
   if (statusCode === 400 && /https/i.test(`${body}`)) return { code: 'expects-https' }
-  return as(statusCode >= 500 ? 'server-error' : 'unexpected-status')
+  return withCode(statusCode >= 500 ? 'server-error' : 'unexpected-status')
 }
 
 const isStringArray = (value: unknown): value is string[] =>

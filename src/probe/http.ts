@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import http from 'node:http'
+import type { LookupFunction } from 'node:net'
 import type { Readable } from 'node:stream'
 import {
   type ClusterNode,
@@ -84,15 +85,23 @@ const loadHttps = () => withClockPaused(() => process.getBuiltinModule('node:htt
 /** Connects to the node itself, ignoring the runner's proxy. */
 export const connectDirectly: Connect = (node) => {
   const client = node.url.protocol === 'https:' ? loadHttps() : http
-  const lookup = isBehindReverseProxy(node) ? lookupAnyHost : lookupSingleHost
   const agent = new client.Agent({ keepAlive: true })
-  let hasConnected = false
+  let isResolving = false
+  const lookup: LookupFunction = (name, options, callback) => {
+    isResolving = true
+    const resolve = isBehindReverseProxy(node) ? lookupAnyHost : lookupSingleHost
+    resolve(name, options, (...result) => {
+      isResolving = false
+      callback(...result)
+    })
+  }
 
   async function send(
     { method, url, headers, body }: HttpRequest,
     { signal, timeoutMs }: Deadline,
   ) {
     const request = client.request(url, { method, headers, agent, lookup, signal })
+    let hasConnected = false
     request.once('socket', (socket) => {
       hasConnected = !socket.connecting
       if (!hasConnected)
@@ -100,17 +109,26 @@ export const connectDirectly: Connect = (node) => {
           hasConnected = true
         })
     })
-    request.end(body)
     try {
-      const [response] = (await once(request, 'response')) as [http.IncomingMessage]
-      const { statusCode = 0, headers } = response
-      const body = await readBody(response)
-      return { statusCode, location: headers.location, body, mayBeFromProxy: false }
+      return await readResponse(request.end(body))
     } catch (error) {
-      throw signal.aborted ? new ProbeError(toTimeoutFailure(hasConnected, timeoutMs)) : error
+      if (!signal.aborted) throw error
+      throw new ProbeError(
+        isResolving ? { code: 'dns-error', timeoutMs } : toTimeoutFailure(hasConnected, timeoutMs),
+      )
     }
   }
   return { send, close: () => agent.destroy() }
+}
+
+async function readResponse(request: http.ClientRequest): Promise<HttpResponse> {
+  // HTTP 101 emits `upgrade` instead of `response`, and hands over the socket.
+  const events = [once(request, 'response'), once(request, 'upgrade')]
+  const [response, socket] = (await Promise.race(events)) as [http.IncomingMessage, Readable?]
+  socket?.destroy()
+  const { statusCode = 0, headers } = response
+  const body = socket ? Buffer.alloc(0) : await readBody(response)
+  return { statusCode, location: headers.location, body, mayBeFromProxy: false }
 }
 
 /** Reads a body, and stops as soon as it exceeds `MAX_BODY_BYTES`. */

@@ -63,7 +63,10 @@ function decodeMember(entry: Buffer): Member {
   if (cached) return cached
 
   const readString = (field: number) => Buffer.concat(readField(entry, field)).toString()
-  const address = readString(2).replace(/^:/, '0.0.0.0:')
+  // No valid address is this long. The ellipsis keeps a truncated one invalid.
+  const address = readString(2)
+    .replace(/^:/, '0.0.0.0:')
+    .replace(/(?<=^.{300}).+/s, ' …')
   const member = { id: readString(1), host: URL.parse(`http://${address}`)?.hostname ?? address }
   if (decodedMembers.size >= 10 * MAX_NODES) decodedMembers.clear()
   decodedMembers.set(key, member)

@@ -11,10 +11,11 @@ import {
 import { sign } from './signing.ts'
 
 const CONNECTIONS_PER_NODE = 4
+const DEFINITE_STATES: QueueState[] = ['partitioned', 'not-partitioned', 'missing']
 
 /**
  * Looks up queues on one node, with `timeout` per request, and returns one answer per queue.
- * After a timeout or connection error, it sends nothing more and repeats that answer.
+ * After any error, which is never specific to one queue, it sends nothing more and repeats it.
  */
 export async function lookUpQueues(
   node: ClusterNode,
@@ -24,14 +25,14 @@ export async function lookUpQueues(
 ): Promise<Queue[]> {
   const answers: Queue[] = []
   const pending = names.values()
-  let noResponse: Queue | undefined
+  let lastError: Queue | undefined
 
   async function work() {
     const connection = network.connect(node)
     // The workers share one iterator, so each name goes to exactly one of them.
     for (const name of pending) {
-      if (noResponse) {
-        answers.push({ ...noResponse, name })
+      if (lastError) {
+        answers.push({ ...lastError, name })
         continue
       }
       const request = await sign(createLookupRequest(node, name), inputs)
@@ -41,7 +42,7 @@ export async function lookUpQueues(
       network.trace?.(result)
       const answer = { name, node, ...parseLookup(result) }
       answers.push(answer)
-      if (result.failure) noResponse = answer
+      if (!DEFINITE_STATES.includes(answer.state)) lastError = answer
     }
     connection.close()
   }
@@ -77,8 +78,11 @@ export function parseLookup({ response, failure }: Exchange): Omit<Queue, 'name'
   if (message === 'queue does not exist') return { state: 'missing' }
 
   const text = typeof message === 'string' ? message : `${body}`.trim()
-  const as = (state: QueueState) => ({ state, evidence: `HTTP ${statusCode} ${text}`.trim() })
+  const withEvidence = (state: QueueState) => ({
+    state,
+    evidence: `HTTP ${statusCode} ${text}`.trim(),
+  })
   if (statusCode === 403 && typeof type === 'string' && AUTH_ERROR.test(type))
-    return as('unauthorized')
-  return as(statusCode >= 500 ? 'unavailable' : 'unexpected-response')
+    return withEvidence('unauthorized')
+  return withEvidence(statusCode >= 500 ? 'unavailable' : 'unexpected-response')
 }

@@ -19,7 +19,8 @@ const lacksCapability = ({ evidence, isLegacy }: MessageParameters) =>
   isLegacy ? 'Answered `ok` without a capability list' : `Its capability list lacks ${evidence}`
 const refused = () => 'Connection refused'
 const reset = () => 'Connection closed before a complete response'
-const unresolved = () => 'Hostname does not resolve'
+const unresolved = ({ timeout }: MessageParameters) =>
+  timeout ? `DNS lookup timed out after ${timeout}` : 'Hostname does not resolve'
 const httpStatus = ({ evidence }: MessageParameters) => evidence
 const viaProxy = ({ evidence, timeout }: MessageParameters) =>
   timeout
@@ -77,7 +78,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
 
   'membership-mismatch': [
     STATUS.membershipError,
-    ({ members }) => `Its member list has only ${members}`,
+    ({ members, cause }) => `${cause && `${cause}. `}Its member list has only ${members}`,
   ],
   'raft-unavailable': [
     STATUS.membershipError,
@@ -97,19 +98,19 @@ export function statusOf({ failure, earlierFailure }: RequiredNode): Status {
 export const detailOf = (node: RequiredNode): string =>
   node.failure ? describeFailure(node.failure, node) : ''
 
-/** Says what was observed, in a sentence without a period. Quotes the body if `showsBody` allows. */
+/** Says what was observed, in a sentence without a period. Quotes the body if `shouldQuote` allows. */
 export function describeFailure(
   failure: Failure,
   node?: ProbeResult,
-  showsBody: (body: string) => boolean = Boolean,
+  shouldQuote: (body: string) => boolean = Boolean,
 ): string {
   const { code, evidence = '', members = [], cause, timeoutMs, body = '' } = failure
   const detail = DESCRIPTIONS[code][1]({
     evidence: /^(HTTP )?\d+$/.test(evidence) ? evidence : untrusted(evidence),
     members: nameMembers(members, 2),
-    cause: cause ? describeFailure(cause, node, showsBody) : '',
+    cause: cause ? describeFailure(cause, node, shouldQuote) : '',
     timeout: timeoutMs ? formatDuration(timeoutMs) : '',
     isLegacy: node?.health.status === 'legacy',
   })
-  return showsBody(body) ? `${detail}: ${untrusted(body)}` : detail
+  return shouldQuote(body) ? `${detail}: ${untrusted(body)}` : detail
 }

@@ -32,15 +32,15 @@ export function toJsonDocument(report: Report, verdict?: Verdict, inputs?: Input
   )
 }
 
-function listNodes({ nodes, clusterFailure }: Verdict, showsBody?: (body: string) => boolean) {
+function listNodes({ nodes, clusterFailure }: Verdict, shouldQuote?: (body: string) => boolean) {
   // A cluster failure marks the nodes only if it is the sole reason for failing.
   const sharedFailure = nodes.every(isReady) ? clusterFailure : undefined
   const clusterDetail = sharedFailure ? describeClusterFailure(sharedFailure, 3) : ''
   return nodes.map((node) => {
     const { name, raftId, url, health, failure, latencyMs } = node
-    const detail = failure ? describeFailure(failure, node, showsBody) : clusterDetail
+    const detail = failure ? describeFailure(failure, node, shouldQuote) : clusterDetail
     return {
-      name: name || raftId || formatAddress(url),
+      name: name || raftId?.slice(0, 300) || formatAddress(url),
       url: url.href,
       status: isReady(node) && (failure || sharedFailure) ? 'raft-error' : health.status,
       capabilities: health.capabilities,

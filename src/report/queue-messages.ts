@@ -3,7 +3,7 @@ import { hasMajority } from '../policy/queues.ts'
 import { type Context, input } from './context.ts'
 import { describeFailure } from './failures.ts'
 import { nameNode } from './names.ts'
-import { longerTimeout } from './remediations.ts'
+import { suggestTimeout } from './remediations.ts'
 import { code, groupBy, joinItems, lowerFirst, untrusted } from './text.ts'
 
 /** The warning on a pass that relies on `queues`. */
@@ -22,7 +22,7 @@ export function explainQueues(verdict: Verdict, context: Context): string[] {
       rule,
       queues: nameQueues(queues),
       isOne: queues.length === 1,
-      lookupFailed: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node ? ` The lookup on ${nameNode(node)} failed: ${result}.` : ''}`,
+      opening: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node ? ` The lookup on ${nameNode(node)} failed: ${result}.` : ''}`,
       evidence,
       hasMajority: hasMajority(verdict),
     })
@@ -38,7 +38,7 @@ interface MessageParameters {
   rule: string
   isOne: boolean
   /** The opening for a lookup without a definite answer. */
-  lookupFailed: string
+  opening: string
   evidence: string
   hasMajority: boolean
 }
@@ -54,23 +54,25 @@ const MESSAGES: Record<
     `**${queues} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${input(context, 'queues')}.`,
   'not-partitioned': ({ context, queues, isOne, rule }) =>
     `**${queues} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${input(context, 'queues')}.`,
-  unauthorized: ({ context, lookupFailed }) => {
+  unauthorized: ({ context, opening }) => {
     const names = context.isCli
       ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
       : 'the inputs `access-key-id` and `secret-access-key`'
     return context.inputs.credentials
-      ? `${lookupFailed} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${input(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
-      : `${lookupFailed} elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.`
+      ? `${opening} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${input(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
+      : `${opening} elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.`
   },
-  unavailable: ({ context, lookupFailed, evidence, hasMajority }) => {
-    if (!hasMajority) return `${lookupFailed} ${QUORUM_LOST}`
+  unavailable: ({ context, opening, evidence, hasMajority }) => {
+    if (!hasMajority) return `${opening} ${QUORUM_LOST}`
+    if (evidence.includes('leader address not found'))
+      return `${opening} Without \`--raftSqsMap\`, only the leader can answer, and it didn't. Check that the leader serves SQS and is in ${input(context, 'peers')}, then try again.`
     return evidence.includes('leader')
-      ? `${lookupFailed} A leader election may still be under way. Try again in a minute, or set ${input(context, 'wait', '5m')}.`
-      : `${lookupFailed} Read the log of that node, and of any reverse proxy in front of it.`
+      ? `${opening} A leader election may still be under way. Try again in a minute, or set ${input(context, 'wait', '5m')}.`
+      : `${opening} Read the log of that node, and of any reverse proxy in front of it.`
   },
-  'unexpected-response': ({ context, lookupFailed }) =>
-    `${lookupFailed} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${input(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`,
-  'no-response': ({ context, lookupFailed, hasMajority }) =>
-    `${lookupFailed} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${longerTimeout(context)}.` : QUORUM_LOST}`,
-  'not-queried': ({ lookupFailed }) => `${lookupFailed} No node is ready, so none was queried.`,
+  'unexpected-response': ({ context, opening }) =>
+    `${opening} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${input(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`,
+  'no-response': ({ context, opening, hasMajority }) =>
+    `${opening} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${suggestTimeout(context)}.` : QUORUM_LOST}`,
+  'not-queried': ({ opening }) => `${opening} No node is ready, so none was queried.`,
 }

@@ -15,7 +15,7 @@ export const FLAG_CHANGE =
   'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.'
 
 /** A `timeout` to try for a node that is slow. */
-export const longerTimeout = (context: Context): string =>
+export const suggestTimeout = (context: Context): string =>
   input(context, 'timeout', formatDuration(3 * context.inputs.timeoutMs))
 
 const peers = (context: Context) => input(context, 'peers')
@@ -47,7 +47,9 @@ const useSqsPort: Remediation = (context, nodes) => {
 }
 
 const checkResponder: Remediation = (context, nodes) =>
-  `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`
+  nodes.some(({ proxy }) => proxy)
+    ? `Another service or the runner's proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
+    : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`
 
 const bypassProxy: Remediation = (context, nodes) => {
   // The new value replaces the runner's, so it has to include the existing entries.
@@ -82,7 +84,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'tunnel-reset': (context) =>
     `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
   'response-timeout': (context) =>
-    `Read the elastickv log there. If the node is healthy but slow or far away, set ${longerTimeout(context)}. ${downRunbook(context)}`,
+    `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
   'connect-failed': (context) =>
     `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
   'server-error': (context) =>

@@ -68,7 +68,7 @@ ${OUTPUT_DELIMITER}
   /** Shows a report in the log, an annotation and the job summary. With `--json`, only in the summary. */
   publish(report: Report, log = this.#invocation.isJson ? undefined : this.log): void {
     if (log) this.#writeLog(report, log)
-    // core.summary would escape nothing either, and it is slow to load.
+    // core.summary is slow to load, and doesn't escape anything.
     const file = process.env.GITHUB_STEP_SUMMARY
     try {
       if (file) appendFileSync(file, renderSummary(report, new Date()))

@@ -91,6 +91,7 @@ test.each([
   [['50051', '', '50061,50051'], 'strict', [50051, 50061]],
   [['50051', 'none'], 'off', []],
   [['none', '50061'], 'strict', [50061]],
+  [['none', ''], 'best-effort', [50051]],
 ])('raft-port: %j is %s on %j', (value, mode, ports) => {
   expect(inputsOf({ 'raft-port': value }).raft).toEqual({ mode, ports })
 })
@@ -133,6 +134,9 @@ test.each([
   ['wait', '-1s', 'expected a duration'],
   ['capability', '$(x)', 'a single word'],
   ['queues', 'orders', 'FIFO queue'],
+  ['queues', 'http://kv1/a.fifo|http://kv1/b.fifo', 'FIFO queue'],
+  ['queues', 'http://kv1/a.fifo/b.fifo', 'FIFO queue'],
+  ['wait', 'http://me:secret@kv1', 'found "…@kv1"'],
   ['queues', 'a.fifo,,b.fifo', 'empty item'],
   ['queues', 'a.fifo http://kv1/a.fifo', 'twice'],
   ['queues', `q${LONGEST_NAME}`, 'at most 80'],

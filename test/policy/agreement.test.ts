@@ -13,7 +13,19 @@ test.each([
     'membership-mismatch',
     'membership-mismatch',
   ],
-  ['is old', OLD, 'too-old', 'too-old'],
+  ['is too old', OLD, 'too-old', 'too-old'],
+  [
+    'is too old and was rebuilt alone',
+    { ...OLD, members: membersAt('n2@kv2') },
+    'membership-mismatch',
+    'membership-mismatch',
+  ],
+  [
+    'reads a wildcard address as its own',
+    { members: membersAt('kv2', 'kv2') },
+    undefined,
+    undefined,
+  ],
 ])('one node %s', (_, changes, strictCode, bestEffortCode) => {
   const nodes = [listed('kv1', { members: BOTH }), listed('kv2', changes)]
   const codes = (mode) => verdictOf(nodes, { mode }).nodes.map(({ failure }) => failure?.code)

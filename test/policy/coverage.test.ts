@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DOWN, discovered, listed, reporting, verdictOf } from '../builders/nodes.ts'
+import { DOWN, discovered, listed, OLD, reporting, verdictOf } from '../builders/nodes.ts'
 
 const at = (resolvedAddress, ...addresses) =>
   addresses.map((address) => listed(address, { resolvedAddress }))
@@ -64,4 +64,11 @@ test.each([
   ],
 ])('two members share a host, and %s', (_, nodes, hosts, outcome) => {
   expect(verdictOf(reporting(hosts, nodes)).outcome).toBe(outcome)
+})
+
+test('an unprobed member is reported even if no node is ready, but a lone address is not', () => {
+  expect(verdictOf(reporting(['kv1', 'kv1'], [listed('kv1', OLD)])).clusterFailure.code).toBe(
+    'unprobed-members',
+  )
+  expect(verdictOf([listed('kv1', OLD)]).clusterFailure).toBeUndefined()
 })

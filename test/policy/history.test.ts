@@ -27,12 +27,12 @@ function outcomeAfter(...polls) {
 const three = (second, third) => [listed('kv1'), listed('kv2', second), listed('kv3', third)]
 
 test.each([
-  ['was old and is down', [three(OLD), three(DOWN)], 'failed'],
-  ['was old and stays down', [three(OLD), three(DOWN), three(DOWN)], 'failed'],
+  ['was too old and is down', [three(OLD), three(DOWN)], 'failed'],
+  ['was too old and stays down', [three(OLD), three(DOWN), three(DOWN)], 'failed'],
   ['was unhealthy and is down', [three(UNHEALTHY), three(DOWN)], 'failed'],
-  ['was old and is ready', [three(OLD), three(DOWN), three()], 'passed'],
+  ['was too old and is ready', [three(OLD), three(DOWN), three()], 'passed'],
   [
-    'was old, then ready, and is down',
+    'was too old, then ready, and is down',
     [three(OLD), three({}, OLD), three(DOWN)],
     'passed-with-warning',
   ],
@@ -42,7 +42,7 @@ test.each([
     'passed-with-warning',
   ],
   [
-    'was old and is down at a new address',
+    'was too old and is down at a new address',
     [
       three({ ...OLD, resolvedAddress: '10.0.0.2' }),
       three({ ...DOWN, resolvedAddress: '10.0.0.7' }),
@@ -53,7 +53,7 @@ test.each([
   expect(outcomeAfter(...polls)).toBe(outcome)
 })
 
-test('a member that was old still blocks when it is reported under another name', () => {
+test('a member that was too old still blocks when it is reported under another name', () => {
   const poll = (host, changes) =>
     reporting(
       ['kv1', host],
@@ -62,7 +62,7 @@ test('a member that was old still blocks when it is reported under another name'
   expect(outcomeAfter(poll('kv2', OLD), poll('10.0.0.2', DOWN))).toBe('failed')
 })
 
-test('a member that was required only for being old stays required while it restarts', () => {
+test('a member that was required only for being too old stays required while it restarts', () => {
   const poll = (changes) =>
     reporting(
       ['10.0.0.1'],
@@ -72,7 +72,7 @@ test('a member that was required only for being old stays required while it rest
   expect(outcomeAfter(poll(OLD), poll({}))).toBe('passed')
 })
 
-test('a container that was old stays required when its name stops resolving', () => {
+test('a container that was too old stays required when its name stops resolving', () => {
   const poll = (changes) => reporting(['c1'], [listed('kv1'), discovered('c1', changes)])
   expect(outcomeAfter(poll(OLD), poll(failing('unreachable', 'dns-error')))).toBe('failed')
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { findRetryable, mergeAnswers } from '../../src/policy/queues.ts'
-import { DOWN, listed, verdictOf } from '../builders/nodes.ts'
+import { DOWN, listed, membersAt, verdictOf } from '../builders/nodes.ts'
 
 test.each([
   ['missing', 'partitioned'],
@@ -32,4 +32,9 @@ test.each([
   const nodes = Array.from({ length: up + down }, (_, n) => listed(`kv${n}`, n < up ? {} : DOWN))
   const queues = states.map((state, n) => ({ name: `q${n}`, state }))
   expect(findRetryable(queues, verdictOf(nodes))).toEqual(names)
+})
+
+test('a node whose Raft port still answers counts toward the quorum', () => {
+  const nodes = [listed('kv1'), listed('kv2', { ...DOWN, members: membersAt('kv1', 'kv2') })]
+  expect(findRetryable([{ name: 'q0', state: 'unavailable' }], verdictOf(nodes))).toEqual(['q0'])
 })

@@ -95,6 +95,26 @@ test('after a connection error, a node gets no more lookups, not even in a retry
   expect(cluster.lookups.filter(({ node }) => node === 'n2')).toHaveLength(4)
 })
 
+test('a mistyped port does not hide an old node that discovery can find', async () => {
+  const cluster = await startQueueCluster(['ready', 'ready', 'old'])
+  const verdict = await poll({
+    ...cluster.inputs,
+    peers: `${cluster.peers}:1`,
+    queues: 'orders.fifo',
+  })
+  expect([verdict.outcome, verdict.nodes.at(-1).failure.code]).toEqual(['failed', 'too-old'])
+})
+
+test('after a 503, a node gets no more lookups in that round', async () => {
+  const cluster = await startQueueCluster(['ready', 'down'])
+  cluster.intercept = () => NO_LEADER
+  expect(await release(cluster, addQueues(cluster, 20))).toEqual([
+    'failed',
+    ...Array(20).fill('unavailable'),
+  ])
+  expect(cluster.lookups).toHaveLength(4)
+})
+
 test('after a timeout, a node gets no more lookups', async () => {
   const cluster = await startQueueCluster(['ready', 'down'])
   cluster.intercept = () => new Promise(() => undefined)

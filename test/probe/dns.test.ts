@@ -44,6 +44,13 @@ test('a name that does not resolve', async () => {
   expect((await failureOf(`kv:${port}`)).code).toBe('dns-error')
 })
 
+test('a lookup that outlasts the timeout is a DNS error, not an outage', async () => {
+  lookup.mockImplementation(() => undefined)
+  syncBuiltinESMExports()
+  const [{ health }] = (await poll({ peers: 'kv', timeout: '50ms' })).nodes
+  expect(health).toMatchObject({ status: 'timeout', failure: { code: 'dns-error' } })
+})
+
 test('a name shared by several nodes fails, and hides none of them', async () => {
   resolveTo(V4, OTHER_V4)
   const verdict = await poll({ ...cluster.inputs, peers: 'all=kvs' }, { bestEffort: true })

@@ -67,7 +67,7 @@ test.each([
   [504, '', 'proxy-upstream-error'],
   [500, '', 'proxy-error'],
   [403, '', 'proxy-error'],
-  [200, 'Please log in', 'proxy-error'],
+  [200, 'Please log in', 'invalid-body'],
 ])("HTTP %i %s through the runner's proxy is %s", (statusCode, text, code) => {
   expect(parse(statusCode, text, { mayBeFromProxy: true }).failure.code).toBe(code)
 })

@@ -39,6 +39,16 @@ test.each([
     'unreachable',
     'bad-certificate',
   ],
+  [
+    'switches protocols',
+    'http',
+    () =>
+      http.createServer((_, response) =>
+        response.writeHead(101, { connection: 'Upgrade', upgrade: 'h2c' }).end(),
+      ),
+    'http-error',
+    'unexpected-status',
+  ],
   ['returns 503', 'http', () => respondWith(503), 'http-error', 'server-error'],
   ['is another service', 'http', () => respondWith(200, '<html>'), 'malformed', 'invalid-body'],
   [
@@ -70,7 +80,7 @@ test('a port that drops packets times out', async () => {
   ])
 })
 
-test('a closed port refuses', async () => {
+test('a closed port refuses the connection', async () => {
   const server = net.createServer()
   const port = await listen(server)
   await once(server.close(), 'close')

@@ -58,11 +58,7 @@ test.each([
     (_, response) => response.writeHead(302, { location: '/login' }).end(),
     'http-error proxy-error HTTP 302',
   ],
-  [
-    'serves its own page',
-    (_, response) => response.end('Please log in'),
-    'malformed proxy-error HTTP 200',
-  ],
+  ['serves its own page', (_, response) => response.end('Please log in'), 'malformed invalid-body'],
   [
     'returns 503 for every node',
     (_, response) => response.writeHead(503).end(),

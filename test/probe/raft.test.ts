@@ -43,6 +43,11 @@ test.each([
   })
 })
 
+test('an absurdly long host is truncated, and stays invalid', async () => {
+  const [{ host }] = (await query(respondWith(encodeMembers(membersAt('x'.repeat(9_000)))))).members
+  expect([host.length, URL.canParse(`http://${host}`)]).toEqual([302, false])
+})
+
 test('a Raft port that never responds times out', async () => {
   const { failure } = await query(
     http2.createServer(() => undefined),

@@ -53,6 +53,7 @@ const LOOKUPS = [
     { 'access-key-id': 'id', 'secret-access-key': 'secret' },
   ],
   ['unavailable', 'HTTP 503 no raft leader currently available'],
+  ['unavailable', 'HTTP 503 leader address not found'],
   ['unavailable', 'HTTP 502 Bad Gateway'],
   ['unexpected-response', 'HTTP 403 <html>Forbidden</html>'],
   ['no-response'],
