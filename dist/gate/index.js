@@ -3762,7 +3762,7 @@ class Log {
         this.#stream = stream;
         this.#keepBackticks = keepBackticks;
     }
-    get isTerminal() {
+    get #isTerminal() {
         return this.#stream.isTTY === true && process.env.TERM !== 'dumb';
     }
     write(markdown, tone) {
@@ -3770,7 +3770,7 @@ class Log {
     }
     writeVerbatim(text, tone) {
         const lines = text.split('\n').map(report_text/* toLogLine */.gD).join('\n');
-        const color = tone && this.isTerminal && !process.env.NO_COLOR && COLORS[tone];
+        const color = tone && this.#isTerminal && !process.env.NO_COLOR && COLORS[tone];
         const styled = color ? (0,external_node_util_.styleText)(color, lines, { validateStream: false }) : lines;
         this.#stream.write(`${this.#statusLine && CLEAR_LINE}${styled}\n${this.#statusLine}`);
     }
@@ -3796,7 +3796,7 @@ class Log {
             this.writeVerbatim(align(cells), rows[index]?.tone);
     }
     setStatusLine(markdown) {
-        if (!this.isTerminal)
+        if (!this.#isTerminal || process.env.CI)
             return;
         this.#statusLine = (0,report_text/* toLogLine */.gD)((0,report_text/* toPlainText */.bo)(markdown)).slice(0, (this.#stream.columns || 80) - 1);
         this.#stream.write(CLEAR_LINE + this.#statusLine);

@@ -16,8 +16,7 @@ export class Log {
     this.#keepBackticks = keepBackticks
   }
 
-  /** Whether the stream is a terminal that can rewrite a line. */
-  get isTerminal(): boolean {
+  get #isTerminal(): boolean {
     return this.#stream.isTTY === true && process.env.TERM !== 'dumb'
   }
 
@@ -29,7 +28,7 @@ export class Log {
   /** Writes text that is not Markdown, in color if the stream is a terminal. */
   writeVerbatim(text: string, tone?: Tone): void {
     const lines = text.split('\n').map(toLogLine).join('\n')
-    const color = tone && this.isTerminal && !process.env.NO_COLOR && COLORS[tone]
+    const color = tone && this.#isTerminal && !process.env.NO_COLOR && COLORS[tone]
     const styled = color ? styleText(color, lines, { validateStream: false }) : lines
     this.#stream.write(`${this.#statusLine && CLEAR_LINE}${styled}\n${this.#statusLine}`)
   }
@@ -60,7 +59,8 @@ export class Log {
 
   /** On a terminal, keeps one line below all other output until it is replaced or cleared. */
   setStatusLine(markdown: string): void {
-    if (!this.isTerminal) return
+    // Some CI systems allocate a terminal, but their logs can't rewrite a line.
+    if (!this.#isTerminal || process.env.CI) return
     // A line that wraps can't be erased.
     this.#statusLine = toLogLine(toPlainText(markdown)).slice(0, (this.#stream.columns || 80) - 1)
     this.#stream.write(CLEAR_LINE + this.#statusLine)

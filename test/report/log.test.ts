@@ -5,7 +5,7 @@ import { createStream } from '../fakes/stream.ts'
 afterEach(() => vi.unstubAllEnvs())
 
 function capture(isTTY, env, write) {
-  for (const [name, value] of Object.entries({ TERM: 'xterm', NO_COLOR: '', ...env }))
+  for (const [name, value] of Object.entries({ TERM: 'xterm', NO_COLOR: '', CI: '', ...env }))
     vi.stubEnv(name, value)
   const stream = createStream({ isTTY, columns: 8 })
   write(new Log(stream))
@@ -22,16 +22,20 @@ test.each([
 })
 
 test.each([
-  [true, '\r\x1b[KWaiting\r\x1b[Kchange\nWaiting\r\x1b[K'],
-  [false, 'change\n'],
-])('with isTTY %s, the status line stays below other output and never wraps', (isTTY, text) => {
-  const write = (log) => {
-    log.setStatusLine('Waiting, 5 s left')
-    log.write('change')
-    log.setStatusLine('')
-  }
-  expect(capture(isTTY, {}, write)).toBe(text)
-})
+  [true, '', '\r\x1b[KWaiting\r\x1b[Kchange\nWaiting\r\x1b[K'],
+  [true, 'true', 'change\n'],
+  [false, '', 'change\n'],
+])(
+  'with isTTY %s and CI=%s, the status line stays below other output and never wraps',
+  (isTTY, CI, text) => {
+    const write = (log) => {
+      log.setStatusLine('Waiting, 5 s left')
+      log.write('change')
+      log.setStatusLine('')
+    }
+    expect(capture(isTTY, { CI }, write)).toBe(text)
+  },
+)
 
 test('removing backticks cannot assemble a workflow command', () => {
   expect(capture(false, {}, (log) => log.write('`::error::a` #`#[error]b`'))).toBe(
