@@ -71,23 +71,23 @@ export class InputError extends Error {
 /** `raft-port` left empty, set to ports, or set to `none`. */
 export type RaftMode = 'best-effort' | 'strict' | 'off'
 
-/** Why a single node fails the gate. `policy/failures.ts` says what each code means. */
+/** Why a single node fails the gate. `policy/failures.ts` says what each code means for the verdict. */
 export type NodeFailureCode =
   | 'too-old'
-  | 'too-old-image'
+  | 'too-old-image' // Alone on the loopback, so probably an image under test.
   | 'missing-capability'
   | 'unhealthy'
   | 'down-after-not-ready'
   | 'refused'
-  | 'all-refused'
-  | 'sqs-port-closed'
+  | 'all-refused' // Every node refused, which suggests a wrong port.
+  | 'sqs-port-closed' // The Raft port still responds.
   | 'tunnel-refused'
   | 'reset'
   | 'tunnel-reset'
   | 'connect-failed'
   | 'response-timeout'
   | 'server-error'
-  | 'down-behind-proxy'
+  | 'down-behind-proxy' // A `proxy-upstream-error`, while other nodes answer through that proxy.
   | 'not-a-member'
   | 'multiple-addresses'
   | 'dns-error'
@@ -98,7 +98,7 @@ export type NodeFailureCode =
   | 'not-http'
   | 'bad-certificate'
   | 'proxy-error'
-  | 'proxy-upstream-error'
+  | 'proxy-upstream-error' // The runner's proxy got no response from the node.
   | 'login-required'
   | 'unexpected-status'
   | 'invalid-body'
@@ -128,7 +128,7 @@ export interface Failure<Code extends FailureCode = NodeFailureCode> {
   timeoutMs?: number
   /** The members involved. */
   members?: Member[]
-  /** The lower-level failure that this one explains. */
+  /** The underlying failure, which this one explains or outranks. */
   cause?: Failure
 }
 
@@ -186,7 +186,7 @@ export interface Observation extends ProbeResult {
   /** The last member list it reported, in this poll or an earlier one. */
   latestMembers: Member[]
   /** Set if it reported not ready in an earlier poll and has not been ready since. */
-  earlierFailure: Failure | undefined
+  earlierNotReady: Failure | undefined
 }
 
 /** A node that must be ready for the gate to pass. */
@@ -197,7 +197,7 @@ export interface RequiredNode extends Observation {
 }
 
 /** What membership discovery contributed to a poll. */
-export type Discovery =
+export type DiscoveryStatus =
   /** Nodes reported their members, and those are required too. */
   | 'members'
   /** Member addresses mean nothing to the runner (containers, NAT), so only their count is used. */
@@ -210,7 +210,7 @@ export type Discovery =
 export interface Evaluation {
   /** Listed nodes first, in the order of `peers`. */
   nodes: RequiredNode[]
-  discovery: Discovery
+  discovery: DiscoveryStatus
   clusterFailure: Failure<ClusterFailureCode> | undefined
 }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { test } from 'vitest'
 import { parse } from 'yaml'
 import { startCluster } from './fakes/cluster.ts'
-import { startQueueCluster } from './fakes/queue-cluster.ts'
+import { startLookupCluster } from './fakes/lookup-cluster.ts'
 import { verifySignature } from './fakes/sigv4.ts'
 import { stabilize } from './helpers/format-run.ts'
 
@@ -53,7 +53,7 @@ test.concurrent('prints plain text, and exits 0, 1 or 2', async ({ expect }) => 
 test.concurrent('joins repeated list options, and prints only JSON on stdout', async ({
   expect,
 }) => {
-  const cluster = await startQueueCluster(['ready', 'ready', 'down'])
+  const cluster = await startLookupCluster(['ready', 'ready', 'down'])
   const peers = '--peers 127.0.0.2 --peers 127.0.0.3 127.0.0.4'
   const queues = '--queues new.fifo --queues "" --queues orders.fifo --queues orders.fifo'
   const { exitCode, stdout, stderr } = await runInStep(
@@ -73,7 +73,7 @@ test.concurrent('prints JSON for invalid options too', async ({ expect }) => {
 test.concurrent('reads credentials from HTFIFO_*, ignores AWS_*, and never prints the secret', async ({
   expect,
 }) => {
-  const cluster = await startQueueCluster(['ready', 'ready', 'down'])
+  const cluster = await startLookupCluster(['ready', 'ready', 'down'])
   cluster.intercept = (_, request, body) =>
     verifySignature(request, body, { id: 'id', secret: 'hunter2' })
   const args = `${cluster.peers} ${portsOf(cluster)} --queues orders.fifo --verbose`

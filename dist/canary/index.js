@@ -26269,7 +26269,7 @@ const parsePartitions = (text) => Number((0,reader/* expectMatch */.rV)(text, /^
 
 __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
 /* harmony import */ var _inputs_action_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4371);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7750);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4228);
 /* harmony import */ var _probe_http_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7440);
 /* harmony import */ var _report_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(301);
 /* harmony import */ var _report_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8991);
@@ -26277,7 +26277,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _report_reporter_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4178);
 /* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(922);
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(4137);
-/* harmony import */ var _report_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(451);
+/* harmony import */ var _report_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(8109);
 /* harmony import */ var _steps_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(9223);
 
 
@@ -26453,7 +26453,7 @@ async function receiveMessages(clients, messages) {
 
 /***/ }),
 
-/***/ 451:
+/***/ 8109:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -26481,7 +26481,7 @@ var report_text = __nccwpck_require__(5655);
 var report_context = __nccwpck_require__(301);
 // EXTERNAL MODULE: ./src/report/remediations.ts
 var remediations = __nccwpck_require__(6470);
-;// CONCATENATED MODULE: ./src/canary/messages.ts
+;// CONCATENATED MODULE: ./src/canary/failure-messages.ts
 
 
 
@@ -26505,13 +26505,13 @@ function describeFailure(failure, { queue }) {
                 : `${node} failed: ${evidence}`;
     }
 }
-const createRunbook = (context) => (0,report_context/* runbook */.l7)(context, 'elastickv-refuses-to-create-the-queue');
+const queueCreationRunbook = (context) => (0,report_context/* runbook */.l7)(context, 'elastickv-refuses-to-create-the-queue');
 const checkPartitionMap = (context) => `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${(0,report_context/* runbook */.l7)(context, 'a-queue-loses-or-repeats-messages')}`;
 const REMEDIATIONS = {
-    'no-leader': (context) => `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${createRunbook(context)}`,
-    'leader-not-mapped': (context) => `This node can't forward SQS calls to the leader, so your own clients will fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or lacks the leader. ${remediations/* FLAG_CHANGE */.ID} ${createRunbook(context)}`,
-    'peer-not-ready': (context) => `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${createRunbook(context)}`,
-    'queue-not-mapped': (context) => `Check whether \`--sqsFifoPartitionMap\` has an entry for ${(0,report_text/* code */.aY)(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${remediations/* FLAG_CHANGE */.ID} ${createRunbook(context)}`,
+    'no-leader': (context) => `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${queueCreationRunbook(context)}`,
+    'leader-not-mapped': (context) => `This node can't forward SQS calls to the leader, so your own clients will fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or lacks the leader. ${remediations/* FLAG_CHANGE */.ID} ${queueCreationRunbook(context)}`,
+    'peer-not-ready': (context) => `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${queueCreationRunbook(context)}`,
+    'queue-not-mapped': (context) => `Check whether \`--sqsFifoPartitionMap\` has an entry for ${(0,report_text/* code */.aY)(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${remediations/* FLAG_CHANGE */.ID} ${queueCreationRunbook(context)}`,
     'too-old': (context) => `The leader is too old, even though it advertises the capability. ${(0,remediations/* adviseUpgrade */.pt)(context)}`,
     unauthorized: ({ inputs }) => inputs.credentials
         ? 'elastickv rejected the credentials. Compare `access-key-id` and `secret-access-key` with its `--sqsCredentialsFile`. A reverse proxy must preserve the Host and Authorization headers.'
@@ -26542,7 +26542,7 @@ var operations = __nccwpck_require__(872);
 
 
 const STEP_TITLES = {
-    cleanup: 'clear any leftover queue',
+    cleanup: 'run the initial cleanup',
     create: 'create the queue',
     find: 'find the queue on every node',
     send: 'send messages',
@@ -26578,16 +26578,16 @@ function describeResult(result, gate, context, timeline) {
         toGateRow(gate, inputs),
         ...result.steps.map((step) => toStepRow(step, gate, inputs)),
     ];
-    const evidence = {
+    const common = {
         table: { header: ['Step', 'Status', 'Detail'], rows, failingRows: [], isLogged: true },
         inputWarnings: inputs.warnings,
         timeline,
-        circumstances: [`timeout ${(0,report_text/* formatDuration */.a3)(inputs.timeoutMs)}`, (0,cluster_messages/* describeMembership */.wh)(gate)],
+        footer: [`timeout ${(0,report_text/* formatDuration */.a3)(inputs.timeoutMs)}`, (0,cluster_messages/* describeMembership */.wh)(gate)],
     };
     if ((0,model/* isProven */.n)(result)) {
         const condition = `If the nodes use \`--sqsFifoPartitionMap\`, this holds for your own queues only if the map is the same on every node and puts them on the same Raft groups as ${(0,report_text/* code */.aY)(inputs.queue)}.`;
         return {
-            ...evidence,
+            ...common,
             tone: 'success',
             headline: 'Passed: this cluster serves partitioned FIFO queues',
             note: `${(0,cluster_messages/* describeScope */.OI)(gate, context)} ${condition}`.trim(),
@@ -26596,7 +26596,7 @@ function describeResult(result, gate, context, timeline) {
     }
     const [first] = result.steps.flatMap(({ name, failure }) => failure ? { title: STEP_TITLES[name], failure } : []);
     return {
-        ...evidence,
+        ...common,
         tone: 'failure',
         headline: `Failed: the canary could not ${first?.title}`,
         advice: first
@@ -26834,9 +26834,7 @@ const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   U9: () => (/* binding */ isLoopback),
 /* harmony export */   X5: () => (/* binding */ endpointOf),
-/* harmony export */   qP: () => (/* binding */ mergeMembers),
-/* harmony export */   w4: () => (/* binding */ hostOf),
-/* harmony export */   zL: () => (/* binding */ findRaftIds)
+/* harmony export */   w4: () => (/* binding */ hostOf)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 
@@ -26845,29 +26843,6 @@ const endpointOf = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehi
     ? node.url.href
     : `${hostOf(node)}:${node.url.port}`;
 const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAddress);
-function mergeMembers(probed) {
-    const namesById = new Map();
-    for (const node of probed)
-        for (const { id, host } of node.latestMembers)
-            addTo(namesById, id, host);
-    const members = [...namesById].flatMap(([id, names]) => [...names].map((host) => ({ id, host })));
-    const hostsByName = new Map(probed.map((node) => [node.url.hostname, hostOf(node)]));
-    const resolve = ({ host }) => hostsByName.get(host) ?? host;
-    const hostsById = new Map();
-    for (const member of members)
-        addTo(hostsById, member.id, resolve(member));
-    return { members, hostsById, hosts: new Set(members.map(resolve)), resolve };
-}
-function findRaftIds(members) {
-    const ids = new Map();
-    for (const { id, host } of members)
-        ids.set(host, ids.has(host) ? undefined : id);
-    return ids;
-}
-function addTo(sets, key, value) {
-    if (!sets.get(key)?.add(value))
-        sets.set(key, new Set([value]));
-}
 
 
 /***/ }),
@@ -26912,7 +26887,7 @@ const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_
 
 /***/ }),
 
-/***/ 7750:
+/***/ 4228:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -26927,11 +26902,40 @@ var promises_ = __nccwpck_require__(8500);
 var model = __nccwpck_require__(182);
 // EXTERNAL MODULE: ./src/policy/identity.ts
 var identity = __nccwpck_require__(5446);
+;// CONCATENATED MODULE: ./src/policy/members.ts
+
+function mergeMembers(probed) {
+    const namesById = new Map();
+    for (const node of probed)
+        for (const { id, host } of node.latestMembers)
+            addTo(namesById, id, host);
+    const members = [...namesById].flatMap(([id, names]) => [...names].map((host) => ({ id, host })));
+    const hostsByName = new Map(probed.map((node) => [node.url.hostname, (0,identity/* hostOf */.w4)(node)]));
+    const resolve = ({ host }) => hostsByName.get(host) ?? host;
+    const hostsById = new Map();
+    for (const member of members)
+        addTo(hostsById, member.id, resolve(member));
+    return { members, hostsById, hosts: new Set(members.map(resolve)), resolve };
+}
+function findRaftIds(members) {
+    const ids = new Map();
+    for (const { id, host } of members)
+        ids.set(host, ids.has(host) ? undefined : id);
+    return ids;
+}
+function addTo(sets, key, value) {
+    const set = sets.get(key);
+    if (set)
+        set.add(value);
+    else
+        sets.set(key, new Set([value]));
+}
+
 ;// CONCATENATED MODULE: ./src/policy/discovery.ts
 
 
 function planNextWave(probed, inputs) {
-    const cluster = (0,identity/* mergeMembers */.qP)(probed);
+    const cluster = mergeMembers(probed);
     const hosts = findUnprobedHosts(probed, cluster);
     if (exceedsNodeLimit(probed, cluster, hosts))
         return [];
@@ -26983,11 +26987,11 @@ var failures = __nccwpck_require__(1723);
 const NO_HISTORY = { memberLists: new Map(), notReady: new Map() };
 function recall({ memberLists, notReady }, result) {
     const { members } = result.membership;
-    const earlierFailures = (0,model/* isReady */.i_)(result) ? [] : keysOf(result).map((key) => notReady.get(key));
+    const candidates = (0,model/* isReady */.i_)(result) ? [] : keysOf(result).map((key) => notReady.get(key));
     return {
         ...result,
         latestMembers: members.length > 0 ? members : (memberLists.get(result.url.href) ?? []),
-        earlierFailure: earlierFailures.find(Boolean),
+        earlierNotReady: candidates.find(Boolean),
     };
 }
 function remember(history, probed, required) {
@@ -27110,7 +27114,7 @@ function createDiagnosis(required, cluster) {
     };
     return (node, failure) => {
         const refined = refine(node, failure);
-        const wasNotReady = node.earlierFailure && (0,failures/* kindOf */.I)(refined) === 'outage';
+        const wasNotReady = node.earlierNotReady && (0,failures/* kindOf */.I)(refined) === 'outage';
         return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined;
     };
 }
@@ -27135,16 +27139,16 @@ function findRequiredNodes(probed, discovery) {
     const notReadyHosts = new Set(required.filter(reportsNotReady).map(identity/* hostOf */.w4));
     for (const node of probed.filter(({ isListed }) => !isListed)) {
         const host = (0,identity/* hostOf */.w4)(node);
-        const isNewlyNotReady = reportsNotReady(node) && !notReadyHosts.has(host);
-        if (isNewlyNotReady || !coveredHosts.has(host))
+        const isFirstNotReadyOnHost = reportsNotReady(node) && !notReadyHosts.has(host);
+        if (isFirstNotReadyOnHost || !coveredHosts.has(host))
             required.push(node);
-        if (isNewlyNotReady)
+        if (isFirstNotReadyOnHost)
             notReadyHosts.add(host);
         coveredHosts.add(host);
     }
     return required;
 }
-const reportsNotReady = ({ health, earlierFailure }) => (0,failures/* kindOf */.I)(health.failure) === 'not-ready' || earlierFailure !== undefined;
+const reportsNotReady = ({ health, earlierNotReady }) => (0,failures/* kindOf */.I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
 const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotReady(node) || node.latestMembers.length > 0;
 
 ;// CONCATENATED MODULE: ./src/policy/verdict.ts
@@ -27156,7 +27160,7 @@ const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotRea
 
 
 function evaluate(probed, mode) {
-    const cluster = (0,identity/* mergeMembers */.qP)(probed);
+    const cluster = mergeMembers(probed);
     const discovery = classifyDiscovery(probed, cluster, mode);
     const required = findRequiredNodes(probed, discovery);
     const diagnose = createDiagnosis(required, cluster);
@@ -27166,7 +27170,7 @@ function evaluate(probed, mode) {
         const disagreement = checkAgreement(node);
         return disagreement && failure ? { ...disagreement, cause: failure } : (disagreement ?? failure);
     };
-    const raftIds = (0,identity/* findRaftIds */.zL)(cluster.members);
+    const raftIds = findRaftIds(cluster.members);
     const nodes = required.map((node) => ({
         ...node,
         raftId: raftIds.get(node.url.hostname),
@@ -27178,7 +27182,7 @@ function evaluate(probed, mode) {
 function decide(evaluation, queues = []) {
     if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
         return { ...evaluation, outcome: 'passed', queues: [] };
-    if (hasOnlyOutages(evaluation) && allExist(queues))
+    if (hasOnlyOutages(evaluation) && areAllPartitioned(queues))
         return { ...evaluation, outcome: 'passed-with-warning', queues };
     return { ...evaluation, outcome: 'failed', queues };
 }
@@ -27188,7 +27192,7 @@ function hasOnlyOutages(evaluation) {
 }
 const isWorthRetrying = (verdict) => verdict.outcome === 'failed' && !failureKinds(verdict).includes('limit');
 const failureKinds = ({ nodes, clusterFailure }) => [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => (0,failures/* kindOf */.I)(one) ?? []);
-const allExist = (queues) => queues.length > 0 && queues.every(({ state }) => state === 'partitioned');
+const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state }) => state === 'partitioned');
 
 // EXTERNAL MODULE: ./src/probe/dns.ts + 1 modules
 var dns = __nccwpck_require__(9257);
@@ -28759,7 +28763,7 @@ async function lookUpQueues(node, names, inputs, network) {
         }
         connection.close();
     }
-    await Promise.all(names.slice(0, CONNECTIONS_PER_NODE).map(work));
+    await Promise.all(Array.from({ length: Math.min(names.length, CONNECTIONS_PER_NODE) }, work));
     return answers;
 }
 const createLookupRequest = (node, name) => ({
@@ -29209,9 +29213,10 @@ function describeScope({ nodes, discovery }, context) {
     const peers = (0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers');
     if (discovery === 'members') {
         const discovered = nodes.filter(({ isListed }) => !isListed);
+        const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error');
         const pronoun = discovered.length === 1 ? 'it' : 'them';
         return discovered.length > 0
-            ? `The cluster also reported ${(0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery.`
+            ? `The cluster also reported ${(0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
             : '';
     }
     const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(_policy_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .isLoopback */ .U9);
@@ -29340,18 +29345,18 @@ const DESCRIPTIONS = {
     'oversized-body': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse, () => 'HTTP 200, but larger than 1,024 bytes'],
     'membership-mismatch': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
-        ({ members, cause }) => `${cause && `${cause}. `}Its member list has only ${members}`,
+        ({ members, cause }) => `${cause && `${cause}. `}Reported members: ${members}`,
     ],
     'raft-unavailable': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
         ({ evidence, cause }) => `No member list from Raft port ${evidence}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .lowerFirst */ .oZ)(cause)}`,
     ],
 };
-function statusOf({ failure, earlierFailure }) {
+function statusOf({ failure, earlierNotReady }) {
     if (!failure)
         return _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.ready;
-    if (failure.code === 'down-after-not-ready' && earlierFailure)
-        return (0,_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .nowDown */ .Z)(DESCRIPTIONS[earlierFailure.code][0]);
+    if (failure.code === 'down-after-not-ready' && earlierNotReady)
+        return (0,_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .nowDown */ .Z)(DESCRIPTIONS[earlierNotReady.code][0]);
     return DESCRIPTIONS[failure.code][0];
 }
 const detailOf = (node) => node.failure ? describeFailure(node.failure, node) : '';
@@ -29529,11 +29534,15 @@ function collectStates({ nodes, clusterFailure }) {
         states.set(node.url.href, {
             name: (0,_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNode */ .et)(node),
             state: (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(node).label,
-            finalState: 'No longer required',
+            stateWhenRemoved: 'No longer required',
         });
     if (clusterFailure) {
         const state = `Failed (${_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem})`;
-        states.set('cluster', { name: 'Membership check', state, finalState: 'No longer failing' });
+        states.set('cluster', {
+            name: 'Membership check',
+            state,
+            stateWhenRemoved: 'No longer failing',
+        });
     }
     return states;
 }
@@ -29546,9 +29555,9 @@ function describeChanges(before, after) {
         if (state !== previous)
             changes.push(`${name}: ${previous ? `${previous} → ` : ''}${state}`);
     }
-    for (const [key, { name, state, finalState }] of before ?? [])
+    for (const [key, { name, state, stateWhenRemoved }] of before ?? [])
         if (!after.has(key))
-            changes.push(`${name}: ${state} → ${finalState}`);
+            changes.push(`${name}: ${state} → ${stateWhenRemoved}`);
     return changes;
 }
 
@@ -29604,7 +29613,7 @@ const MESSAGES = {
             : 'the inputs `access-key-id` and `secret-access-key`';
         return context.inputs.credentials
             ? `${opening} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
-            : `${opening} elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.`;
+            : `${opening} elastickv requires authentication. Store a key from its \`--sqsCredentialsFile\` in two secrets, and pass them as ${names}.`;
     },
     unavailable: ({ context, opening, evidence, hasMajority }) => {
         if (!hasMajority)
@@ -29638,7 +29647,7 @@ const MESSAGES = {
 
 
 
-const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, don't upgrade yet, because that can make messages unrecoverable. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
+const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, messages may be getting lost now: follow the runbook before you upgrade, because an upgrade can make them unrecoverable. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
 const FLAG_CHANGE = 'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.';
 const suggestTimeout = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'timeout', (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
 const peers = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'peers');
@@ -29648,9 +29657,9 @@ const checkSqsAddress = (context) => `To see where elastickv listens, run this o
    - A different port: put that port in ${peers(context)}, as in \`HOST:PORT\`.
    - The same port, on the probed address or all interfaces: the node is probably loading its data or catching up. Wait a few minutes.
    - \`localhost\` or \`127.0.0.1\`: only the host itself can connect, so the flag has to change.
-   - No output: elastickv is not running there, or was started without the flag.
+   - No output: elastickv was started without the flag, or is not running on this host.
 
-   Binding beyond localhost exposes the SQS API, so check your firewall first. ${FLAG_CHANGE} ${downRunbook(context)}`;
+   Binding beyond localhost exposes the SQS API, so check your firewall first. ${FLAG_CHANGE} A node that only has the wrong flag counts as up. ${downRunbook(context)}`;
 const useScheme = (scheme) => (context, nodes) => {
     const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .addressWithPort */ .s$)(url)}`);
     return `In ${peers(context)}, use ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
@@ -29682,7 +29691,7 @@ const REMEDIATIONS = {
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
     'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
     'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
-    'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running behind that, and read both logs. ${downRunbook(context)}`,
+    'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
     'down-behind-proxy': (context, nodes) => `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
     'too-old': adviseUpgrade,
     'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
@@ -29696,13 +29705,13 @@ const REMEDIATIONS = {
     'bad-certificate': (context) => `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
-    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. List an address that bypasses the proxy, or have it allow \`GET /sqs_health\` without authentication. The optional ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'queues')} lookup also needs \`POST /\`, but allow that only if elastickv itself requires authentication.`,
+    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'queues')} also needs \`POST /\`, but exempting that exposes the SQS API unless elastickv requires authentication.`,
     'unexpected-status': checkResponder,
     'invalid-body': checkResponder,
     'oversized-body': checkResponder,
     'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
     'missing-capability': (context) => `Check the spelling of ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
-    'raft-unavailable': (context) => `Compare ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. If a firewall blocks them, don't open it. Unset ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} instead, and list every node in ${peers(context)}, because the gate then can't find missing ones.`,
+    'raft-unavailable': (context) => `Compare ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. Don't open Raft ports in a firewall: they give full access to the data. If they are blocked, unset ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} and list every node in ${peers(context)}, because the gate can't discover members without them.`,
 };
 
 
@@ -29755,7 +29764,7 @@ function describeVerdict(verdict, context, timeline) {
         closing: outcome === 'failed' && !context.isCli ? HOW_TO_RERUN : '',
         inputWarnings: warnings,
         timeline,
-        circumstances: [
+        footer: [
             `timeout ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)}`,
             ...(waitMs > 0 ? [`wait ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(waitMs)}`] : []),
             (0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .describeMembership */ .wh)(verdict),
@@ -30061,7 +30070,7 @@ const MAX_OPEN_ROWS = 10;
 const MAX_FAILING_ROWS = 5;
 function renderSummary(report, date) {
     const { tone, headline, note, warning, table, advice, closing, timeline } = report;
-    const { inputWarnings = [], circumstances = [] } = report;
+    const { inputWarnings = [], footer = [] } = report;
     const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0;
     const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
     const blocks = [
@@ -30075,7 +30084,7 @@ function renderSummary(report, date) {
         closing,
         isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.header, table.rows)),
         timeline && renderTimeline(timeline),
-        `<sub>${[time, ...circumstances, `htfifo-gate ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .VERSION */ .xv}`].join(' · ')}</sub>`,
+        `<sub>${[time, ...footer, `htfifo-gate ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .VERSION */ .xv}`].join(' · ')}</sub>`,
     ];
     return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
@@ -30152,7 +30161,10 @@ function groupBy(items, keyOf) {
     const groups = new Map();
     for (const item of items) {
         const key = keyOf(item);
-        if (!groups.get(key)?.push(item))
+        const group = groups.get(key);
+        if (group)
+            group.push(item);
+        else
             groups.set(key, [item]);
     }
     return groups;

@@ -5,7 +5,7 @@ import { nameNodes } from '../report/names.ts'
 import { HOW_TO_RERUN, type Report, type Row, type Timeline } from '../report/report.ts'
 import { ICONS } from '../report/summary.ts'
 import { code, formatDuration, upperFirst } from '../report/text.ts'
-import { type CanaryContext, describeFailure, REMEDIATIONS } from './messages.ts'
+import { type CanaryContext, describeFailure, REMEDIATIONS } from './failure-messages.ts'
 import {
   type CanaryInputs,
   type CanaryResult,
@@ -17,7 +17,7 @@ import { createMessages } from './operations.ts'
 
 /** Each reads well after "Could not". */
 const STEP_TITLES: Record<StepName, string> = {
-  cleanup: 'clear any leftover queue',
+  cleanup: 'run the initial cleanup',
   create: 'create the queue',
   find: 'find the queue on every node',
   send: 'send messages',
@@ -68,16 +68,16 @@ export function describeResult(
     toGateRow(gate, inputs),
     ...result.steps.map((step) => toStepRow(step, gate, inputs)),
   ]
-  const evidence: Partial<Report> = {
+  const common: Partial<Report> = {
     table: { header: ['Step', 'Status', 'Detail'], rows, failingRows: [], isLogged: true },
     inputWarnings: inputs.warnings,
     timeline,
-    circumstances: [`timeout ${formatDuration(inputs.timeoutMs)}`, describeMembership(gate)],
+    footer: [`timeout ${formatDuration(inputs.timeoutMs)}`, describeMembership(gate)],
   }
   if (isProven(result)) {
     const condition = `If the nodes use \`--sqsFifoPartitionMap\`, this holds for your own queues only if the map is the same on every node and puts them on the same Raft groups as ${code(inputs.queue)}.`
     return {
-      ...evidence,
+      ...common,
       tone: 'success',
       headline: 'Passed: this cluster serves partitioned FIFO queues',
       note: `${describeScope(gate, context)} ${condition}`.trim(),
@@ -90,7 +90,7 @@ export function describeResult(
     failure ? { title: STEP_TITLES[name], failure } : [],
   )
   return {
-    ...evidence,
+    ...common,
     tone: 'failure',
     headline: `Failed: the canary could not ${first?.title}`,
     advice: first

@@ -139,7 +139,7 @@ function rejectCredentialOptions(argv: string[]): string | undefined {
 /** An older Node.js would fail later with a confusing error. */
 function checkNodeVersion(): string | undefined {
   const [major = 0, minor = 0, patch = 0] = process.versions.node.split('.').map(Number)
-  const isSupported = (major - 20 || minor - 18 || patch - 1) >= 0
+  const isSupported = major * 1e6 + minor * 1e3 + patch >= 20_018_001
   return isSupported
     ? undefined
     : `htfifo-gate needs Node.js 20.18.1 or newer, but this is ${process.version}`

@@ -1,5 +1,6 @@
 import { type Failure, isReady, type Observation, type RaftMode } from '../model.ts'
-import { type Cluster, hostOf } from './identity.ts'
+import { hostOf } from './identity.ts'
+import type { ClusterMembers } from './members.ts'
 
 /**
  * Returns a check that a node belongs to the same cluster as the others. In strict mode, it must
@@ -7,7 +8,7 @@ import { type Cluster, hostOf } from './identity.ts'
  */
 export function createAgreementCheck(
   probed: Observation[],
-  cluster: Cluster,
+  cluster: ClusterMembers,
   mode: RaftMode,
 ): (node: Observation) => Failure | undefined {
   const claimedHosts = findHostsClaimedByOthers(probed, cluster)
@@ -30,7 +31,7 @@ export function createAgreementCheck(
 }
 
 /** Compares hosts rather than Raft IDs, because two clusters in one list can share IDs. */
-function findHostsClaimedByOthers(probed: Observation[], cluster: Cluster): Set<string> {
+function findHostsClaimedByOthers(probed: Observation[], cluster: ClusterMembers): Set<string> {
   const claimed = new Set<string>()
   for (const node of probed) {
     const hosts = new Set(node.latestMembers.map(cluster.resolve))

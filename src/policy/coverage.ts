@@ -1,19 +1,20 @@
 import {
   type ClusterFailureCode,
-  type Discovery,
+  type DiscoveryStatus,
   type Failure,
   isReady,
   type Member,
   type ProbeResult,
   type RaftMode,
 } from '../model.ts'
-import { type Cluster, endpointOf, hostOf, isLoopback } from './identity.ts'
+import { endpointOf, hostOf, isLoopback } from './identity.ts'
+import type { ClusterMembers } from './members.ts'
 
 /** Returns a failure if anything indicates that the cluster has nodes other than the required ones. */
 export function checkCoverage(
   required: ProbeResult[],
-  cluster: Cluster,
-  discovery: Discovery,
+  cluster: ClusterMembers,
+  discovery: DiscoveryStatus,
   mode: RaftMode,
 ): Failure<ClusterFailureCode> | undefined {
   const nodes = [...new Map(required.map((node) => [endpointOf(node), node])).values()]
@@ -37,7 +38,10 @@ export function checkCoverage(
  * Pairs each member with a distinct node on its host, and returns the members left over. If kv01
  * runs two members, probing kv01:9324, kv02:9324 and kv02:9325 leaves one, although the counts match.
  */
-function findUnmatchedMembers(nodes: ProbeResult[], { members, hostsById }: Cluster): Member[] {
+function findUnmatchedMembers(
+  nodes: ProbeResult[],
+  { members, hostsById }: ClusterMembers,
+): Member[] {
   const freeNodes = new Map<string, number>()
   const adjust = (host: string, change: number) =>
     freeNodes.set(host, (freeNodes.get(host) ?? 0) + change)

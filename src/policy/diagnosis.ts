@@ -1,13 +1,14 @@
 import { type Failure, isBehindReverseProxy, isReady, type Observation } from '../model.ts'
 import { kindOf } from './failures.ts'
-import { type Cluster, hostOf, isLoopback } from './identity.ts'
+import { hostOf, isLoopback } from './identity.ts'
+import type { ClusterMembers } from './members.ts'
 
 const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout'])
 
 /** Returns a function that makes a health failure more specific, given the rest of the cluster. */
 export function createDiagnosis(
   required: Observation[],
-  cluster: Cluster,
+  cluster: ClusterMembers,
 ): (node: Observation, failure: Failure) => Failure {
   const { members, hosts } = cluster
   const isStandalone = required.length === 1 && members.length < 2
@@ -47,7 +48,7 @@ export function createDiagnosis(
   return (node, failure) => {
     const refined = refine(node, failure)
     // A node that was too old a moment ago may restart with the same binary.
-    const wasNotReady = node.earlierFailure && kindOf(refined) === 'outage'
+    const wasNotReady = node.earlierNotReady && kindOf(refined) === 'outage'
     return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined
   }
 }

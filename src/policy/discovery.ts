@@ -7,7 +7,7 @@ import {
   MAX_NODES,
   type Observation,
 } from '../model.ts'
-import { type Cluster, mergeMembers } from './identity.ts'
+import { type ClusterMembers, mergeMembers } from './members.ts'
 
 /** Returns the next wave to probe: one node for each member host that has not been probed yet. */
 export function planNextWave(probed: Observation[], inputs: Inputs): ClusterNode[] {
@@ -26,7 +26,7 @@ export function planNextWave(probed: Observation[], inputs: Inputs): ClusterNode
 export function checkLimits(
   probed: Observation[],
   required: Observation[],
-  cluster: Cluster,
+  cluster: ClusterMembers,
 ): Failure<ClusterFailureCode> | undefined {
   const hosts = findUnprobedHosts(probed, cluster)
   if (required.length > MAX_NODES || exceedsNodeLimit(probed, cluster, hosts))
@@ -35,7 +35,7 @@ export function checkLimits(
   return members.length > 0 ? { code: 'discovery-incomplete', members } : undefined
 }
 
-function findUnprobedHosts(probed: Observation[], { members }: Cluster): Set<string> {
+function findUnprobedHosts(probed: Observation[], { members }: ClusterMembers): Set<string> {
   // A host that is invalid in a URL can't be probed. The coverage check reports its member.
   const hosts = new Set(
     members
@@ -48,7 +48,7 @@ function findUnprobedHosts(probed: Observation[], { members }: Cluster): Set<str
 }
 
 /** A member whose listed port refuses may be running, too old, on the port that the others use. */
-function findRefusingHosts(probed: Observation[], { members }: Cluster): string[] {
+function findRefusingHosts(probed: Observation[], { members }: ClusterMembers): string[] {
   const memberHosts = new Set(members.map(({ host }) => host))
   return probed
     .filter(
@@ -58,7 +58,11 @@ function findRefusingHosts(probed: Observation[], { members }: Cluster): string[
 }
 
 /** Counts listed and discovered nodes separately, because they may be the same under other names. */
-function exceedsNodeLimit(probed: Observation[], cluster: Cluster, unprobed: Set<string>): boolean {
+function exceedsNodeLimit(
+  probed: Observation[],
+  cluster: ClusterMembers,
+  unprobed: Set<string>,
+): boolean {
   const discoveredCount = probed.filter(({ isListed }) => !isListed).length + unprobed.size
   return (
     Math.max(cluster.hostsById.size, discoveredCount) > MAX_NODES ||

@@ -16,11 +16,11 @@ export const NO_HISTORY: History = { memberLists: new Map(), notReady: new Map()
 /** Adds to a probe result what earlier polls learned about the node. */
 export function recall({ memberLists, notReady }: History, result: ProbeResult): Observation {
   const { members } = result.membership
-  const earlierFailures = isReady(result) ? [] : keysOf(result).map((key) => notReady.get(key))
+  const candidates = isReady(result) ? [] : keysOf(result).map((key) => notReady.get(key))
   return {
     ...result,
     latestMembers: members.length > 0 ? members : (memberLists.get(result.url.href) ?? []),
-    earlierFailure: earlierFailures.find(Boolean),
+    earlierNotReady: candidates.find(Boolean),
   }
 }
 

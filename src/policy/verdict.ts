@@ -11,7 +11,7 @@ import { checkCoverage } from './coverage.ts'
 import { createDiagnosis } from './diagnosis.ts'
 import { checkLimits } from './discovery.ts'
 import { type FailureKind, kindOf } from './failures.ts'
-import { findRaftIds, mergeMembers } from './identity.ts'
+import { findRaftIds, mergeMembers } from './members.ts'
 import { classifyDiscovery, findRequiredNodes } from './required-nodes.ts'
 
 /** Works out which nodes are required, and what is wrong with each of them or with the cluster. */
@@ -47,7 +47,7 @@ export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {
 export function decide(evaluation: Evaluation, queues: Queue[] = []): Verdict {
   if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
     return { ...evaluation, outcome: 'passed', queues: [] }
-  if (hasOnlyOutages(evaluation) && allExist(queues))
+  if (hasOnlyOutages(evaluation) && areAllPartitioned(queues))
     return { ...evaluation, outcome: 'passed-with-warning', queues }
   return { ...evaluation, outcome: 'failed', queues }
 }
@@ -65,5 +65,5 @@ export const isWorthRetrying = (verdict: Verdict): boolean =>
 const failureKinds = ({ nodes, clusterFailure }: Evaluation): FailureKind[] =>
   [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => kindOf(one) ?? [])
 
-const allExist = (queues: Queue[]): queues is [PartitionedQueue, ...PartitionedQueue[]] =>
+const areAllPartitioned = (queues: Queue[]): queues is [PartitionedQueue, ...PartitionedQueue[]] =>
   queues.length > 0 && queues.every(({ state }) => state === 'partitioned')

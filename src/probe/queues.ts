@@ -15,7 +15,7 @@ const DEFINITE_STATES: QueueState[] = ['partitioned', 'not-partitioned', 'missin
 
 /**
  * Looks up queues on one node, with `timeout` per request, and returns one answer per queue.
- * After any error, which is never specific to one queue, it sends nothing more and repeats it.
+ * After any error, which is never specific to one queue, it stops and reports that error for the rest.
  */
 export async function lookUpQueues(
   node: ClusterNode,
@@ -46,7 +46,7 @@ export async function lookUpQueues(
     }
     connection.close()
   }
-  await Promise.all(names.slice(0, CONNECTIONS_PER_NODE).map(work))
+  await Promise.all(Array.from({ length: Math.min(names.length, CONNECTIONS_PER_NODE) }, work))
   return answers
 }
 

@@ -51,9 +51,10 @@ export function describeScope({ nodes, discovery }: Evaluation, context: Context
   const peers = input(context, 'peers')
   if (discovery === 'members') {
     const discovered = nodes.filter(({ isListed }) => !isListed)
+    const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error')
     const pronoun = discovered.length === 1 ? 'it' : 'them'
     return discovered.length > 0
-      ? `The cluster also reported ${nameNodes(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery.`
+      ? `The cluster also reported ${nameNodes(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
       : ''
   }
   const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(isLoopback)

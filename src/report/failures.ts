@@ -27,7 +27,7 @@ const viaProxy = ({ evidence, timeout }: MessageParameters) =>
     ? `No response through the proxy within ${timeout}`
     : `The request through the proxy failed with ${evidence}`
 
-/** The Status and Detail columns for each failure: what was observed, never a guess at why. */
+/** The Status and Detail columns for each failure. The detail states only what was observed. */
 const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   'too-old': [STATUS.tooOld, lacksCapability],
   'too-old-image': [STATUS.tooOld, lacksCapability],
@@ -78,7 +78,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
 
   'membership-mismatch': [
     STATUS.membershipError,
-    ({ members, cause }) => `${cause && `${cause}. `}Its member list has only ${members}`,
+    ({ members, cause }) => `${cause && `${cause}. `}Reported members: ${members}`,
   ],
   'raft-unavailable': [
     STATUS.membershipError,
@@ -87,10 +87,10 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
 }
 
 /** A node's state, as the headline, the table and the log name it. */
-export function statusOf({ failure, earlierFailure }: RequiredNode): Status {
+export function statusOf({ failure, earlierNotReady }: RequiredNode): Status {
   if (!failure) return STATUS.ready
-  if (failure.code === 'down-after-not-ready' && earlierFailure)
-    return nowDown(DESCRIPTIONS[earlierFailure.code][0])
+  if (failure.code === 'down-after-not-ready' && earlierNotReady)
+    return nowDown(DESCRIPTIONS[earlierNotReady.code][0])
   return DESCRIPTIONS[failure.code][0]
 }
 

@@ -74,7 +74,7 @@ export function trackProgress(context: Context, log: Log): Progress {
 }
 
 /** The name and state of each node by URL, and of the cluster while its membership check fails. */
-type States = Map<string, { name: string; state: string; finalState: string }>
+type States = Map<string, { name: string; state: string; stateWhenRemoved: string }>
 
 function collectStates({ nodes, clusterFailure }: Verdict): States {
   const states: States = new Map()
@@ -82,11 +82,15 @@ function collectStates({ nodes, clusterFailure }: Verdict): States {
     states.set(node.url.href, {
       name: nameNode(node),
       state: statusOf(node).label,
-      finalState: 'No longer required',
+      stateWhenRemoved: 'No longer required',
     })
   if (clusterFailure) {
     const state = `Failed (${CLUSTER_MESSAGES[clusterFailure.code].problem})`
-    states.set('cluster', { name: 'Membership check', state, finalState: 'No longer failing' })
+    states.set('cluster', {
+      name: 'Membership check',
+      state,
+      stateWhenRemoved: 'No longer failing',
+    })
   }
   return states
 }
@@ -99,7 +103,7 @@ function describeChanges(before: States | undefined, after: States): string[] {
     if (!before && state === STATUS.ready.label) continue
     if (state !== previous) changes.push(`${name}: ${previous ? `${previous} → ` : ''}${state}`)
   }
-  for (const [key, { name, state, finalState }] of before ?? [])
-    if (!after.has(key)) changes.push(`${name}: ${state} → ${finalState}`)
+  for (const [key, { name, state, stateWhenRemoved }] of before ?? [])
+    if (!after.has(key)) changes.push(`${name}: ${state} → ${stateWhenRemoved}`)
   return changes
 }

@@ -60,7 +60,7 @@ const MESSAGES: Record<
       : 'the inputs `access-key-id` and `secret-access-key`'
     return context.inputs.credentials
       ? `${opening} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${input(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
-      : `${opening} elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.`
+      : `${opening} elastickv requires authentication. Store a key from its \`--sqsCredentialsFile\` in two secrets, and pass them as ${names}.`
   },
   unavailable: ({ context, opening, evidence, hasMajority }) => {
     if (!hasMajority) return `${opening} ${QUORUM_LOST}`

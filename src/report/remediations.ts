@@ -8,7 +8,7 @@ type Remediation = (context: Context, nodes: RequiredNode[]) => string
 
 /** The upgrade advice, with its safety conditions. The canary gives the same. */
 export const adviseUpgrade = (context: Context): string =>
-  `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, don't upgrade yet, because that can make messages unrecoverable. ${runbook(context, 'a-node-is-too-old')}`
+  `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, messages may be getting lost now: follow the runbook before you upgrade, because an upgrade can make them unrecoverable. ${runbook(context, 'a-node-is-too-old')}`
 
 /** The safety condition for any change to a node's flags. */
 export const FLAG_CHANGE =
@@ -30,9 +30,9 @@ const checkSqsAddress = (context: Context) =>
    - A different port: put that port in ${peers(context)}, as in \`HOST:PORT\`.
    - The same port, on the probed address or all interfaces: the node is probably loading its data or catching up. Wait a few minutes.
    - \`localhost\` or \`127.0.0.1\`: only the host itself can connect, so the flag has to change.
-   - No output: elastickv is not running there, or was started without the flag.
+   - No output: elastickv was started without the flag, or is not running on this host.
 
-   Binding beyond localhost exposes the SQS API, so check your firewall first. ${FLAG_CHANGE} ${downRunbook(context)}`
+   Binding beyond localhost exposes the SQS API, so check your firewall first. ${FLAG_CHANGE} A node that only has the wrong flag counts as up. ${downRunbook(context)}`
 
 const useScheme =
   (scheme: string): Remediation =>
@@ -88,7 +88,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'connect-failed': (context) =>
     `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
   'server-error': (context) =>
-    `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running behind that, and read both logs. ${downRunbook(context)}`,
+    `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
   'down-behind-proxy': (context, nodes) =>
     `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
 
@@ -113,7 +113,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'proxy-upstream-error': (context, nodes) =>
     `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
   'login-required': (context) =>
-    `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. List an address that bypasses the proxy, or have it allow \`GET /sqs_health\` without authentication. The optional ${input(context, 'queues')} lookup also needs \`POST /\`, but allow that only if elastickv itself requires authentication.`,
+    `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. ${input(context, 'queues')} also needs \`POST /\`, but exempting that exposes the SQS API unless elastickv requires authentication.`,
   'unexpected-status': checkResponder,
   'invalid-body': checkResponder,
   'oversized-body': checkResponder,
@@ -122,5 +122,5 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'missing-capability': (context) =>
     `Check the spelling of ${input(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${runbook(context, 'restart-or-upgrade-nodes')}`,
   'raft-unavailable': (context) =>
-    `Compare ${input(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. If a firewall blocks them, don't open it. Unset ${input(context, 'raft-port')} instead, and list every node in ${peers(context)}, because the gate then can't find missing ones.`,
+    `Compare ${input(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. Don't open Raft ports in a firewall: they give full access to the data. If they are blocked, unset ${input(context, 'raft-port')} and list every node in ${peers(context)}, because the gate can't discover members without them.`,
 }

@@ -28,7 +28,7 @@ export interface Report {
   inputWarnings?: string[]
   timeline?: Timeline | undefined
   /** The run's circumstances, for the footer. */
-  circumstances?: string[]
+  footer?: string[]
 }
 
 /** A table whose second column is a status. */
@@ -78,7 +78,7 @@ export function describeVerdict(verdict: Verdict, context: Context, timeline?: T
     closing: outcome === 'failed' && !context.isCli ? HOW_TO_RERUN : '',
     inputWarnings: warnings,
     timeline,
-    circumstances: [
+    footer: [
       `timeout ${formatDuration(timeoutMs)}`,
       ...(waitMs > 0 ? [`wait ${formatDuration(waitMs)}`] : []),
       describeMembership(verdict),

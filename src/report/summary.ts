@@ -12,7 +12,7 @@ const MAX_FAILING_ROWS = 5
 /** Renders the job summary: the result, the evidence, what to do, and the run's circumstances. */
 export function renderSummary(report: Report, date: Date): string {
   const { tone, headline, note, warning, table, advice, closing, timeline } = report
-  const { inputWarnings = [], circumstances = [] } = report
+  const { inputWarnings = [], footer = [] } = report
   const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0
   const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`
   const blocks = [
@@ -26,7 +26,7 @@ export function renderSummary(report: Report, date: Date): string {
     closing,
     isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.header, table.rows)),
     timeline && renderTimeline(timeline),
-    `<sub>${[time, ...circumstances, `htfifo-gate ${VERSION}`].join(' · ')}</sub>`,
+    `<sub>${[time, ...footer, `htfifo-gate ${VERSION}`].join(' · ')}</sub>`,
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`
 }

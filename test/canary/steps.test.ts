@@ -3,12 +3,15 @@ import { readCanaryInputs } from '../../src/canary/inputs.ts'
 import { createMessages } from '../../src/canary/operations.ts'
 import { runSteps } from '../../src/canary/steps.ts'
 import { readerOf } from '../builders/inputs.ts'
+import { FakeCanaryCluster } from '../fakes/canary-cluster.ts'
 import { startCluster } from '../fakes/cluster.ts'
-import { FakeSqsCluster } from '../fakes/sqs-cluster.ts'
 
 /** Starts three working nodes, with the given overrides. */
-const start = async (changes: Partial<FakeSqsCluster> = {}) =>
-  Object.assign(await startCluster(['ready', 'ready', 'ready'], {}, new FakeSqsCluster()), changes)
+const start = async (changes: Partial<FakeCanaryCluster> = {}) =>
+  Object.assign(
+    await startCluster(['ready', 'ready', 'ready'], {}, new FakeCanaryCluster()),
+    changes,
+  )
 
 /** Runs the steps, and returns their failures and the fate of the queue. */
 async function run(cluster, options = {}) {
@@ -48,7 +51,7 @@ test.concurrent('the queue is deleted through any node, even if the others fail 
 
 const SENT = 'sent A1,A2,A3,B1,B2,B3, received '
 
-test.concurrent.each<[string, Partial<FakeSqsCluster>, object]>([
+test.concurrent.each<[string, Partial<FakeCanaryCluster>, object]>([
   [
     'CreateQueue creates the queue but returns an error',
     {
@@ -219,7 +222,7 @@ test.concurrent('the queue may remain if deletion fails, even though one node do
     async serve(request, response, node) {
       if (node === 'n1' && request.headers['x-amz-target'] === 'AmazonSQS.ListQueues')
         response.end('{}')
-      else await FakeSqsCluster.prototype.serve.call(this, request, response, node)
+      else await FakeCanaryCluster.prototype.serve.call(this, request, response, node)
     },
   })
   const { failures, queue } = await run(cluster, { deletionRetryMs: 0 })
@@ -230,7 +233,9 @@ test.concurrent('the queue may remain if deletion fails, even though one node do
 test.concurrent('the queue may remain if the cluster still lists it after deletion', async () => {
   const cluster = await start({
     answer(call, input) {
-      return call === 'DeleteQueue' ? {} : FakeSqsCluster.prototype.answer.call(this, call, input)
+      return call === 'DeleteQueue'
+        ? {}
+        : FakeCanaryCluster.prototype.answer.call(this, call, input)
     },
   })
   const { failures, queue } = await run(cluster, { deletionRetryMs: 100 })

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { NO_LEADER, startQueueCluster } from '../fakes/queue-cluster.ts'
+import { NO_LEADER, startLookupCluster } from '../fakes/lookup-cluster.ts'
 import { verifySignature } from '../fakes/sigv4.ts'
 import { poll } from '../helpers/poll.ts'
 
@@ -20,17 +20,17 @@ test.each([
   [['ready', 'old', 'down'], 'orders.fifo', ['failed'], 0],
   [['ready', 'ready'], 'new.fifo', ['passed'], 0],
 ])('nodes %j with queues "%s": %j, after %i lookups', async (states, queues, result, lookups) => {
-  const cluster = await startQueueCluster(states)
+  const cluster = await startLookupCluster(states)
   expect([await release(cluster, queues), cluster.lookups.length]).toEqual([result, lookups])
 })
 
 test('once all queues exist, the gate does not wait for a node that is down', async () => {
-  const cluster = await startQueueCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN)
   expect(await release(cluster, 'orders.fifo', { wait: '10m' })).toContain('passed-with-warning')
 })
 
 test('an answer from the leader alone is enough, but one "missing" blocks', async () => {
-  const cluster = await startQueueCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN)
   cluster.intercept = (node) =>
     node === 'n1' ? [503, { message: 'leader address not found' }] : undefined
   expect(await release(cluster, 'orders.fifo')).toEqual(['passed-with-warning', 'partitioned'])
@@ -40,7 +40,7 @@ test('an answer from the leader alone is enough, but one "missing" blocks', asyn
 })
 
 test('during a leader election, only the unanswered queues are retried, even without `wait`', async () => {
-  const cluster = await startQueueCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN)
   let rejections = 2
   cluster.intercept = (_node, _request, { QueueUrl }) =>
     QueueUrl.endsWith('bills.fifo') && rejections-- > 0 ? NO_LEADER : undefined
@@ -49,7 +49,7 @@ test('during a leader election, only the unanswered queues are retried, even wit
 })
 
 test('retrying ends after a few seconds', async ({ onTestFinished }) => {
-  const cluster = await startQueueCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN)
   // Each round of two lookups takes 3 s on this clock.
   const clock = vi
     .spyOn(performance, 'now')
@@ -63,7 +63,7 @@ test('retrying ends after a few seconds', async ({ onTestFinished }) => {
 })
 
 test('without a quorum, nothing is retried', async () => {
-  const cluster = await startQueueCluster(['ready', 'down', 'down'])
+  const cluster = await startLookupCluster(['ready', 'down', 'down'])
   cluster.intercept = () => NO_LEADER
   expect([await release(cluster, 'orders.fifo'), cluster.lookups.length]).toEqual([
     ['failed', 'unavailable'],
@@ -78,14 +78,14 @@ function addQueues(cluster, length) {
 }
 
 test('200 queues take four connections per node', async () => {
-  const cluster = await startQueueCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN)
   expect(await release(cluster, addQueues(cluster, 200))).toContain('passed-with-warning')
   expect(cluster.lookups).toHaveLength(400)
   expect(new Set(cluster.lookups.map(({ socket }) => socket)).size).toBe(8)
 })
 
 test('after a connection error, a node gets no more lookups, not even in a retry', async () => {
-  const cluster = await startQueueCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN)
   let rejections = 1
   cluster.intercept = (node, request) => {
     if (node === 'n2') request.socket.destroy()
@@ -96,7 +96,7 @@ test('after a connection error, a node gets no more lookups, not even in a retry
 })
 
 test('a mistyped port does not hide an old node that discovery can find', async () => {
-  const cluster = await startQueueCluster(['ready', 'ready', 'old'])
+  const cluster = await startLookupCluster(['ready', 'ready', 'old'])
   const verdict = await poll({
     ...cluster.inputs,
     peers: `${cluster.peers}:1`,
@@ -106,7 +106,7 @@ test('a mistyped port does not hide an old node that discovery can find', async 
 })
 
 test('after a 503, a node gets no more lookups in that round', async () => {
-  const cluster = await startQueueCluster(['ready', 'down'])
+  const cluster = await startLookupCluster(['ready', 'down'])
   cluster.intercept = () => NO_LEADER
   expect(await release(cluster, addQueues(cluster, 20))).toEqual([
     'failed',
@@ -116,7 +116,7 @@ test('after a 503, a node gets no more lookups in that round', async () => {
 })
 
 test('after a timeout, a node gets no more lookups', async () => {
-  const cluster = await startQueueCluster(['ready', 'down'])
+  const cluster = await startLookupCluster(['ready', 'down'])
   cluster.intercept = () => new Promise(() => undefined)
   expect(await release(cluster, addQueues(cluster, 20), { timeout: '1s' })).toEqual([
     'failed',
@@ -128,7 +128,7 @@ test('after a timeout, a node gets no more lookups', async () => {
 const KEY = { 'access-key-id': 'id', 'secret-access-key': 'secret', region: 'eu-west-1' }
 
 async function startAuthenticatedCluster() {
-  const cluster = await startQueueCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN)
   cluster.intercept = (_, request, body) =>
     verifySignature(request, body, { id: 'id', secret: 'secret', region: 'eu-west-1' })
   return cluster

@@ -37,7 +37,7 @@ const DETAILS = {
 const nodeWith = (address, code) => ({
   ...listed(address),
   failure: { code, ...DETAILS[code] },
-  earlierFailure: OLD.health.failure,
+  earlierNotReady: OLD.health.failure,
 })
 
 const adviceOn = (changes, context = contextOf()) =>

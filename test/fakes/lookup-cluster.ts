@@ -4,7 +4,7 @@ import { FakeCluster, startCluster } from './cluster.ts'
 export const NO_LEADER = [503, { message: 'no raft leader currently available' }]
 
 /** A fake cluster that answers `GetQueueAttributes`. */
-export class FakeQueueCluster extends FakeCluster {
+export class FakeLookupCluster extends FakeCluster {
   partitionCounts = { 'orders.fifo': '4', 'bills.fifo': '2', 'single.fifo': '1' }
   /** Every request to an SQS port, in order. */
   requests = []
@@ -39,8 +39,8 @@ export class FakeQueueCluster extends FakeCluster {
 }
 
 /** Starts a cluster with queues, and lists all of its nodes in `peers`. */
-export async function startQueueCluster(states, options = {}) {
-  const cluster = await startCluster(states, options, new FakeQueueCluster())
+export async function startLookupCluster(states, options = {}) {
+  const cluster = await startCluster(states, options, new FakeLookupCluster())
   if (!options.host) cluster.peers = states.map((_, n) => `127.0.0.${n + 2}`).join()
   return cluster
 }

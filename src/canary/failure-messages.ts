@@ -29,7 +29,7 @@ export function describeFailure(failure: Failure, { queue }: CanaryInputs): stri
   }
 }
 
-const createRunbook = (context: Context) =>
+const queueCreationRunbook = (context: Context) =>
   runbook(context, 'elastickv-refuses-to-create-the-queue')
 
 const checkPartitionMap = (context: Context) =>
@@ -38,13 +38,13 @@ const checkPartitionMap = (context: Context) =>
 /** What each failure means, and one safe first step. */
 export const REMEDIATIONS: Record<FailureCode, (context: CanaryContext) => string> = {
   'no-leader': (context) =>
-    `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${createRunbook(context)}`,
+    `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${queueCreationRunbook(context)}`,
   'leader-not-mapped': (context) =>
-    `This node can't forward SQS calls to the leader, so your own clients will fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or lacks the leader. ${FLAG_CHANGE} ${createRunbook(context)}`,
+    `This node can't forward SQS calls to the leader, so your own clients will fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or lacks the leader. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
   'peer-not-ready': (context) =>
-    `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${createRunbook(context)}`,
+    `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${queueCreationRunbook(context)}`,
   'queue-not-mapped': (context) =>
-    `Check whether \`--sqsFifoPartitionMap\` has an entry for ${code(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${FLAG_CHANGE} ${createRunbook(context)}`,
+    `Check whether \`--sqsFifoPartitionMap\` has an entry for ${code(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
   'too-old': (context) =>
     `The leader is too old, even though it advertises the capability. ${adviseUpgrade(context)}`,
   unauthorized: ({ inputs }) =>

@@ -18,7 +18,7 @@ interface Input {
 }
 
 /** A fake cluster that serves one FIFO queue. */
-export class FakeSqsCluster extends FakeCluster {
+export class FakeCanaryCluster extends FakeCluster {
   queue: { name: string; Attributes: object; Tags: object; messages: string[] } | undefined
   /** The messages sent since the queue was created. */
   sent: string[] = []

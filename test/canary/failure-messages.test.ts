@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { classifyMessage } from '../../src/canary/errors.ts'
+import { describeFailure, REMEDIATIONS } from '../../src/canary/failure-messages.ts'
 import { readCanaryInputs } from '../../src/canary/inputs.ts'
-import { describeFailure, REMEDIATIONS } from '../../src/canary/messages.ts'
 import { contextOf, readerOf } from '../builders/inputs.ts'
 import { listed } from '../builders/nodes.ts'
 
