@@ -37,3 +37,11 @@ test('two single-node clusters with the same Raft ID are not mistaken for a rebu
   const nodes = ['kv1', 'kv2'].map((host) => listed(host, { members: membersAt(host) }))
   expect(verdictOf(nodes).outcome).toBe('passed')
 })
+
+test('a mismatch keeps the failure that it outranks', () => {
+  const nodes = [
+    listed('kv1', { members: BOTH }),
+    listed('kv2', { ...OLD, members: membersAt('n2@kv2') }),
+  ]
+  expect(verdictOf(nodes).nodes[1].failure.cause.code).toBe('too-old')
+})

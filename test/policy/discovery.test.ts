@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { planNextWave } from '../../src/policy/discovery.ts'
 import { NO_HISTORY, recall } from '../../src/policy/history.ts'
 import { inputsOf } from '../builders/inputs.ts'
-import { discovered, listed, reporting, verdictOf } from '../builders/nodes.ts'
+import { DOWN, discovered, listed, reporting, TIMED_OUT, verdictOf } from '../builders/nodes.ts'
 
 const hostsOf = (length, prefix = 'kv') => Array.from({ length }, (_, n) => `${prefix}${n + 1}`)
 
@@ -48,4 +48,25 @@ test('listed and discovered nodes count toward the limit together, unless they a
   expect(verdictWith((n) => (n === 0 ? '10.9.9.9' : addresses[n])).clusterFailure.code).toBe(
     'too-many-nodes',
   )
+})
+
+test.each([
+  ['refuses on another port', listed('kv2:9400', DOWN), ['kv2:9324']],
+  ['refuses on the usual port', listed('kv2', DOWN), []],
+  ['times out on another port', listed('kv2:9400', TIMED_OUT), []],
+  ['is ready on another port', listed('kv2:9400'), []],
+])('a listed member that %s', (_, node, nextWave) => {
+  expect(plan(reporting(['kv1', 'kv2'], [listed('kv1'), node]))).toEqual(nextWave)
+})
+
+test('one oversized member list fails the gate, whatever the other nodes report', () => {
+  const oversized = listed('kv2', { membership: { members: [], isOversized: true } })
+  const nodes = [...reporting(['kv1', 'kv2'], [listed('kv1')]), oversized]
+  expect(verdictOf(nodes).clusterFailure.code).toBe('too-many-nodes')
+})
+
+test('hosts from earlier waves count toward the limit', () => {
+  const hosts = hostsOf(1_001, 'n1@host')
+  const earlier = hostsOf(600, 'host').map((host) => discovered(host))
+  expect(plan(reporting(hosts, [listed('kv1'), ...earlier]))).toEqual([])
 })

@@ -82,3 +82,10 @@ test('a node that was rebuilt alone still blocks when its Raft port stops answer
   const alone = listed('kv2', { members: membersAt('n2@kv2') })
   expect(outcomeAfter([first, alone], [first, listed('kv2')])).toBe('failed')
 })
+
+test('in strict mode, a member list from an earlier poll does not satisfy the check', () => {
+  const before = reporting(['kv1'], [listed('kv1')]).map((result) => recall(NO_HISTORY, result))
+  const history = remember(NO_HISTORY, before, before)
+  const { nodes } = evaluate([recall(history, listed('kv1'))], 'strict')
+  expect(nodes[0].failure.code).toBe('raft-unavailable')
+})
