@@ -3148,7 +3148,7 @@ const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section}
 
 
 
-const lacksCapability = ({ evidence, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Its capability list lacks ${evidence}`;
+const lacksCapability = ({ evidence, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${evidence}`;
 const refused = () => 'Connection refused';
 const reset = () => 'Connection closed before a complete response';
 const unresolved = ({ timeout }) => timeout ? `DNS lookup timed out after ${timeout}` : 'Hostname does not resolve';
@@ -3170,7 +3170,7 @@ const DESCRIPTIONS = {
     'tunnel-reset': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
     'server-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, httpStatus],
     'down-behind-proxy': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, viaProxy],
-    'not-a-member': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.downOrRemoved, ({ cause }) => `${cause}. It is not a Raft member`],
+    'not-a-member': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.downOrRemoved, ({ cause }) => `${cause}. Not a Raft member`],
     'response-timeout': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
         ({ timeout }) => `Connected, but no complete response within ${timeout}`,

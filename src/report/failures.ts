@@ -16,7 +16,7 @@ interface MessageParameters {
 type Description = [Status, (parameters: MessageParameters) => string]
 
 const lacksCapability = ({ evidence, isLegacy }: MessageParameters) =>
-  isLegacy ? 'Answered `ok` without a capability list' : `Its capability list lacks ${evidence}`
+  isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${evidence}`
 const refused = () => 'Connection refused'
 const reset = () => 'Connection closed before a complete response'
 const unresolved = ({ timeout }: MessageParameters) =>
@@ -43,7 +43,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   'tunnel-reset': [STATUS.down, reset],
   'server-error': [STATUS.down, httpStatus],
   'down-behind-proxy': [STATUS.down, viaProxy],
-  'not-a-member': [STATUS.downOrRemoved, ({ cause }) => `${cause}. It is not a Raft member`],
+  'not-a-member': [STATUS.downOrRemoved, ({ cause }) => `${cause}. Not a Raft member`],
   'response-timeout': [
     STATUS.notResponding,
     ({ timeout }) => `Connected, but no complete response within ${timeout}`,
