@@ -7,9 +7,6 @@ import { describeError, type Report } from './report.ts'
 import { renderSummary } from './summary.ts'
 import { toLogLine, toNumberedList, toPlainText } from './text.ts'
 
-/** No output can contain this line: each is a boolean or one line of JSON. */
-const OUTPUT_DELIMITER = 'ghadelimiter_htfifo'
-
 /** Everything a run writes: the log, annotations, step outputs and the job summary. */
 export class Reporter {
   /** Goes to stderr with `--json`, which reserves stdout for the document. */
@@ -29,18 +26,13 @@ export class Reporter {
     return this.#isOnGitHub && !this.#invocation.isJson
   }
 
-  /** Sets a step output to a single-line value, if this is a step. */
+  /** Sets a step output, if this is a step. Elsewhere, the toolkit would print it to stdout. */
   setOutput(name: string, value: string | boolean): void {
-    // core.setOutput loads node:crypto for a random delimiter, which costs a tenth of a run.
     const file = process.env.GITHUB_OUTPUT
-    if (file)
-      appendFileSync(
-        file,
-        `${name}<<${OUTPUT_DELIMITER}
-${value}
-${OUTPUT_DELIMITER}
-`,
-      )
+    if (!file) return
+    // The toolkit doesn't create the file, and calls one that it may not access "missing".
+    appendFileSync(file, '')
+    core.setOutput(name, value)
   }
 
   /** Masks an action's input. Never in the CLI: outside GitHub, the command would print the secret. */
@@ -68,7 +60,7 @@ ${OUTPUT_DELIMITER}
   /** Shows a report in the log, an annotation and the job summary. With `--json`, only in the summary. */
   publish(report: Report, log = this.#invocation.isJson ? undefined : this.log): void {
     if (log) this.#writeLog(report, log)
-    // core.summary is slow to load, and doesn't escape anything.
+    // core.summary.write() is async, so a crash would lose the summary.
     const file = process.env.GITHUB_STEP_SUMMARY
     try {
       if (file) appendFileSync(file, renderSummary(report, new Date()))
