@@ -2,6 +2,499 @@
 import { createRequire as __WEBPACK_EXTERNAL_createRequire } from "module";
 /******/ var __webpack_modules__ = ({
 
+/***/ 8832:
+/***/ ((__unused_webpack_module, exports, __nccwpck_require__) => {
+
+var aws4 = exports,
+    url = __nccwpck_require__(7016),
+    querystring = __nccwpck_require__(3480),
+    crypto = __nccwpck_require__(6982),
+    lru = __nccwpck_require__(2638),
+    credentialsCache = lru(1000)
+
+// http://docs.amazonwebservices.com/general/latest/gr/signature-version-4.html
+
+function hmac(key, string, encoding) {
+  return crypto.createHmac('sha256', key).update(string, 'utf8').digest(encoding)
+}
+
+function hash(string, encoding) {
+  return crypto.createHash('sha256').update(string, 'utf8').digest(encoding)
+}
+
+// This function assumes the string has already been percent encoded
+function encodeRfc3986(urlEncodedString) {
+  return urlEncodedString.replace(/[!'()*]/g, function(c) {
+    return '%' + c.charCodeAt(0).toString(16).toUpperCase()
+  })
+}
+
+function encodeRfc3986Full(str) {
+  return encodeRfc3986(encodeURIComponent(str))
+}
+
+// A bit of a combination of:
+// https://github.com/aws/aws-sdk-java-v2/blob/dc695de6ab49ad03934e1b02e7263abbd2354be0/core/auth/src/main/java/software/amazon/awssdk/auth/signer/internal/AbstractAws4Signer.java#L59
+// https://github.com/aws/aws-sdk-js/blob/18cb7e5b463b46239f9fdd4a65e2ff8c81831e8f/lib/signers/v4.js#L191-L199
+// https://github.com/mhart/aws4fetch/blob/b3aed16b6f17384cf36ea33bcba3c1e9f3bdfefd/src/main.js#L25-L34
+var HEADERS_TO_IGNORE = {
+  'authorization': true,
+  'connection': true,
+  'x-amzn-trace-id': true,
+  'user-agent': true,
+  'expect': true,
+  'presigned-expires': true,
+  'range': true,
+}
+
+// request: { path | body, [host], [method], [headers], [service], [region] }
+// credentials: { accessKeyId, secretAccessKey, [sessionToken] }
+function RequestSigner(request, credentials) {
+
+  if (typeof request === 'string') request = url.parse(request)
+
+  var headers = request.headers = Object.assign({}, (request.headers || {})),
+      hostParts = (!this.service || !this.region) && this.matchHost(request.hostname || request.host || headers.Host || headers.host)
+
+  this.request = request
+  this.credentials = credentials || this.defaultCredentials()
+
+  this.service = request.service || hostParts[0] || ''
+  this.region = request.region || hostParts[1] || 'us-east-1'
+
+  // SES uses a different domain from the service name
+  if (this.service === 'email') this.service = 'ses'
+
+  if (!request.method && request.body)
+    request.method = 'POST'
+
+  if (!headers.Host && !headers.host) {
+    headers.Host = request.hostname || request.host || this.createHost()
+
+    // If a port is specified explicitly, use it as is
+    if (request.port)
+      headers.Host += ':' + request.port
+  }
+  if (!request.hostname && !request.host)
+    request.hostname = headers.Host || headers.host
+
+  this.isCodeCommitGit = this.service === 'codecommit' && request.method === 'GIT'
+
+  this.extraHeadersToIgnore = request.extraHeadersToIgnore || Object.create(null)
+  this.extraHeadersToInclude = request.extraHeadersToInclude || Object.create(null)
+}
+
+RequestSigner.prototype.matchHost = function(host) {
+  var match = (host || '').match(/([^\.]{1,63})\.(?:([^\.]{0,63})\.)?amazonaws\.com(\.cn)?$/)
+  var hostParts = (match || []).slice(1, 3)
+
+  // ES's hostParts are sometimes the other way round, if the value that is expected
+  // to be region equals ‘es’ switch them back
+  // e.g. search-cluster-name-aaaa00aaaa0aaa0aaaaaaa0aaa.us-east-1.es.amazonaws.com
+  if (hostParts[1] === 'es' || hostParts[1] === 'aoss')
+    hostParts = hostParts.reverse()
+
+  if (hostParts[1] == 's3') {
+    hostParts[0] = 's3'
+    hostParts[1] = 'us-east-1'
+  } else {
+    for (var i = 0; i < 2; i++) {
+      if (/^s3-/.test(hostParts[i])) {
+        hostParts[1] = hostParts[i].slice(3)
+        hostParts[0] = 's3'
+        break
+      }
+    }
+  }
+
+  return hostParts
+}
+
+// http://docs.aws.amazon.com/general/latest/gr/rande.html
+RequestSigner.prototype.isSingleRegion = function() {
+  // Special case for S3 and SimpleDB in us-east-1
+  if (['s3', 'sdb'].indexOf(this.service) >= 0 && this.region === 'us-east-1') return true
+
+  return ['cloudfront', 'ls', 'route53', 'iam', 'importexport', 'sts']
+    .indexOf(this.service) >= 0
+}
+
+RequestSigner.prototype.createHost = function() {
+  var region = this.isSingleRegion() ? '' : '.' + this.region,
+      subdomain = this.service === 'ses' ? 'email' : this.service
+  return subdomain + region + '.amazonaws.com'
+}
+
+RequestSigner.prototype.prepareRequest = function() {
+  this.parsePath()
+
+  var request = this.request, headers = request.headers, query
+
+  if (request.signQuery) {
+
+    this.parsedPath.query = query = this.parsedPath.query || {}
+
+    if (this.credentials.sessionToken)
+      query['X-Amz-Security-Token'] = this.credentials.sessionToken
+
+    if (this.service === 's3' && !query['X-Amz-Expires'])
+      query['X-Amz-Expires'] = 86400
+
+    if (query['X-Amz-Date'])
+      this.datetime = query['X-Amz-Date']
+    else
+      query['X-Amz-Date'] = this.getDateTime()
+
+    query['X-Amz-Algorithm'] = 'AWS4-HMAC-SHA256'
+    query['X-Amz-Credential'] = this.credentials.accessKeyId + '/' + this.credentialString()
+    query['X-Amz-SignedHeaders'] = this.signedHeaders()
+
+  } else {
+
+    if (!request.doNotModifyHeaders && !this.isCodeCommitGit) {
+      if (request.body && !headers['Content-Type'] && !headers['content-type'])
+        headers['Content-Type'] = 'application/x-www-form-urlencoded; charset=utf-8'
+
+      if (request.body && !headers['Content-Length'] && !headers['content-length'])
+        headers['Content-Length'] = Buffer.byteLength(request.body)
+
+      if (this.credentials.sessionToken && !headers['X-Amz-Security-Token'] && !headers['x-amz-security-token'])
+        headers['X-Amz-Security-Token'] = this.credentials.sessionToken
+
+      if (this.service === 's3' && !headers['X-Amz-Content-Sha256'] && !headers['x-amz-content-sha256'])
+        headers['X-Amz-Content-Sha256'] = hash(this.request.body || '', 'hex')
+
+      if (headers['X-Amz-Date'] || headers['x-amz-date'])
+        this.datetime = headers['X-Amz-Date'] || headers['x-amz-date']
+      else
+        headers['X-Amz-Date'] = this.getDateTime()
+    }
+
+    delete headers.Authorization
+    delete headers.authorization
+  }
+}
+
+RequestSigner.prototype.sign = function() {
+  if (!this.parsedPath) this.prepareRequest()
+
+  if (this.request.signQuery) {
+    this.parsedPath.query['X-Amz-Signature'] = this.signature()
+  } else {
+    this.request.headers.Authorization = this.authHeader()
+  }
+
+  this.request.path = this.formatPath()
+
+  return this.request
+}
+
+RequestSigner.prototype.getDateTime = function() {
+  if (!this.datetime) {
+    var headers = this.request.headers,
+      date = new Date(headers.Date || headers.date || new Date)
+
+    this.datetime = date.toISOString().replace(/[:\-]|\.\d{3}/g, '')
+
+    // Remove the trailing 'Z' on the timestamp string for CodeCommit git access
+    if (this.isCodeCommitGit) this.datetime = this.datetime.slice(0, -1)
+  }
+  return this.datetime
+}
+
+RequestSigner.prototype.getDate = function() {
+  return this.getDateTime().substr(0, 8)
+}
+
+RequestSigner.prototype.authHeader = function() {
+  return [
+    'AWS4-HMAC-SHA256 Credential=' + this.credentials.accessKeyId + '/' + this.credentialString(),
+    'SignedHeaders=' + this.signedHeaders(),
+    'Signature=' + this.signature(),
+  ].join(', ')
+}
+
+RequestSigner.prototype.signature = function() {
+  var date = this.getDate(),
+      cacheKey = [this.credentials.secretAccessKey, date, this.region, this.service].join(),
+      kDate, kRegion, kService, kCredentials = credentialsCache.get(cacheKey)
+  if (!kCredentials) {
+    kDate = hmac('AWS4' + this.credentials.secretAccessKey, date)
+    kRegion = hmac(kDate, this.region)
+    kService = hmac(kRegion, this.service)
+    kCredentials = hmac(kService, 'aws4_request')
+    credentialsCache.set(cacheKey, kCredentials)
+  }
+  return hmac(kCredentials, this.stringToSign(), 'hex')
+}
+
+RequestSigner.prototype.stringToSign = function() {
+  return [
+    'AWS4-HMAC-SHA256',
+    this.getDateTime(),
+    this.credentialString(),
+    hash(this.canonicalString(), 'hex'),
+  ].join('\n')
+}
+
+RequestSigner.prototype.canonicalString = function() {
+  if (!this.parsedPath) this.prepareRequest()
+
+  var pathStr = this.parsedPath.path,
+      query = this.parsedPath.query,
+      headers = this.request.headers,
+      queryStr = '',
+      normalizePath = this.service !== 's3',
+      decodePath = this.service === 's3' || this.request.doNotEncodePath,
+      decodeSlashesInPath = this.service === 's3',
+      firstValOnly = this.service === 's3',
+      bodyHash
+
+  if (this.service === 's3' && this.request.signQuery) {
+    bodyHash = 'UNSIGNED-PAYLOAD'
+  } else if (this.isCodeCommitGit) {
+    bodyHash = ''
+  } else {
+    bodyHash = headers['X-Amz-Content-Sha256'] || headers['x-amz-content-sha256'] ||
+      hash(this.request.body || '', 'hex')
+  }
+
+  if (query) {
+    var reducedQuery = Object.keys(query).reduce(function(obj, key) {
+      if (!key) return obj
+      obj[encodeRfc3986Full(key)] = !Array.isArray(query[key]) ? query[key] :
+        (firstValOnly ? query[key][0] : query[key])
+      return obj
+    }, {})
+    var encodedQueryPieces = []
+    Object.keys(reducedQuery).sort().forEach(function(key) {
+      if (!Array.isArray(reducedQuery[key])) {
+        encodedQueryPieces.push(key + '=' + encodeRfc3986Full(reducedQuery[key]))
+      } else {
+        reducedQuery[key].map(encodeRfc3986Full).sort()
+          .forEach(function(val) { encodedQueryPieces.push(key + '=' + val) })
+      }
+    })
+    queryStr = encodedQueryPieces.join('&')
+  }
+  if (pathStr !== '/') {
+    if (normalizePath) pathStr = pathStr.replace(/\/{2,}/g, '/')
+    pathStr = pathStr.split('/').reduce(function(path, piece) {
+      if (normalizePath && piece === '..') {
+        path.pop()
+      } else if (!normalizePath || piece !== '.') {
+        if (decodePath) piece = decodeURIComponent(piece.replace(/\+/g, ' '))
+        path.push(encodeRfc3986Full(piece))
+      }
+      return path
+    }, []).join('/')
+    if (pathStr[0] !== '/') pathStr = '/' + pathStr
+    if (decodeSlashesInPath) pathStr = pathStr.replace(/%2F/g, '/')
+  }
+
+  return [
+    this.request.method || 'GET',
+    pathStr,
+    queryStr,
+    this.canonicalHeaders() + '\n',
+    this.signedHeaders(),
+    bodyHash,
+  ].join('\n')
+}
+
+RequestSigner.prototype.filterHeaders = function() {
+  var headers = this.request.headers,
+      extraHeadersToInclude = this.extraHeadersToInclude,
+      extraHeadersToIgnore = this.extraHeadersToIgnore
+  this.filteredHeaders = Object.keys(headers)
+    .map(function(key) { return [key.toLowerCase(), headers[key]] })
+    .filter(function(entry) {
+      return extraHeadersToInclude[entry[0]] ||
+        (HEADERS_TO_IGNORE[entry[0]] == null && !extraHeadersToIgnore[entry[0]])
+    })
+    .sort(function(a, b) { return a[0] < b[0] ? -1 : 1 })
+}
+
+RequestSigner.prototype.canonicalHeaders = function() {
+  if (!this.filteredHeaders) this.filterHeaders()
+
+  return this.filteredHeaders.map(function(entry) {
+    return entry[0] + ':' + entry[1].toString().trim().replace(/\s+/g, ' ')
+  }).join('\n')
+}
+
+RequestSigner.prototype.signedHeaders = function() {
+  if (!this.filteredHeaders) this.filterHeaders()
+
+  return this.filteredHeaders.map(function(entry) { return entry[0] }).join(';')
+}
+
+RequestSigner.prototype.credentialString = function() {
+  return [
+    this.getDate(),
+    this.region,
+    this.service,
+    'aws4_request',
+  ].join('/')
+}
+
+RequestSigner.prototype.defaultCredentials = function() {
+  var env = process.env
+  return {
+    accessKeyId: env.AWS_ACCESS_KEY_ID || env.AWS_ACCESS_KEY,
+    secretAccessKey: env.AWS_SECRET_ACCESS_KEY || env.AWS_SECRET_KEY,
+    sessionToken: env.AWS_SESSION_TOKEN,
+  }
+}
+
+RequestSigner.prototype.parsePath = function() {
+  var path = this.request.path || '/'
+
+  // S3 doesn't always encode characters > 127 correctly and
+  // all services don't encode characters > 255 correctly
+  // So if there are non-reserved chars (and it's not already all % encoded), just encode them all
+  if (/[^0-9A-Za-z;,/?:@&=+$\-_.!~*'()#%]/.test(path)) {
+    path = encodeURI(decodeURI(path))
+  }
+
+  var queryIx = path.indexOf('?'),
+      query = null
+
+  if (queryIx >= 0) {
+    query = querystring.parse(path.slice(queryIx + 1))
+    path = path.slice(0, queryIx)
+  }
+
+  this.parsedPath = {
+    path: path,
+    query: query,
+  }
+}
+
+RequestSigner.prototype.formatPath = function() {
+  var path = this.parsedPath.path,
+      query = this.parsedPath.query
+
+  if (!query) return path
+
+  // Services don't support empty query string keys
+  if (query[''] != null) delete query['']
+
+  return path + '?' + encodeRfc3986(querystring.stringify(query))
+}
+
+aws4.RequestSigner = RequestSigner
+
+aws4.sign = function(request, credentials) {
+  return new RequestSigner(request, credentials).sign()
+}
+
+
+/***/ }),
+
+/***/ 2638:
+/***/ ((module) => {
+
+module.exports = function(size) {
+  return new LruCache(size)
+}
+
+function LruCache(size) {
+  this.capacity = size | 0
+  this.map = Object.create(null)
+  this.list = new DoublyLinkedList()
+}
+
+LruCache.prototype.get = function(key) {
+  var node = this.map[key]
+  if (node == null) return undefined
+  this.used(node)
+  return node.val
+}
+
+LruCache.prototype.set = function(key, val) {
+  var node = this.map[key]
+  if (node != null) {
+    node.val = val
+  } else {
+    if (!this.capacity) this.prune()
+    if (!this.capacity) return false
+    node = new DoublyLinkedNode(key, val)
+    this.map[key] = node
+    this.capacity--
+  }
+  this.used(node)
+  return true
+}
+
+LruCache.prototype.used = function(node) {
+  this.list.moveToFront(node)
+}
+
+LruCache.prototype.prune = function() {
+  var node = this.list.pop()
+  if (node != null) {
+    delete this.map[node.key]
+    this.capacity++
+  }
+}
+
+
+function DoublyLinkedList() {
+  this.firstNode = null
+  this.lastNode = null
+}
+
+DoublyLinkedList.prototype.moveToFront = function(node) {
+  if (this.firstNode == node) return
+
+  this.remove(node)
+
+  if (this.firstNode == null) {
+    this.firstNode = node
+    this.lastNode = node
+    node.prev = null
+    node.next = null
+  } else {
+    node.prev = null
+    node.next = this.firstNode
+    node.next.prev = node
+    this.firstNode = node
+  }
+}
+
+DoublyLinkedList.prototype.pop = function() {
+  var lastNode = this.lastNode
+  if (lastNode != null) {
+    this.remove(lastNode)
+  }
+  return lastNode
+}
+
+DoublyLinkedList.prototype.remove = function(node) {
+  if (this.firstNode == node) {
+    this.firstNode = node.next
+  } else if (node.prev != null) {
+    node.prev.next = node.next
+  }
+  if (this.lastNode == node) {
+    this.lastNode = node.prev
+  } else if (node.next != null) {
+    node.next.prev = node.prev
+  }
+}
+
+
+function DoublyLinkedNode(key, val) {
+  this.key = key
+  this.val = val
+  this.prev = null
+  this.next = null
+}
+
+
+/***/ }),
+
 /***/ 1956:
 /***/ ((module, __unused_webpack___webpack_exports__, __nccwpck_require__) => {
 
@@ -877,8 +1370,8 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 var dns = __nccwpck_require__(7817);
 // EXTERNAL MODULE: ./src/probe/deadline.ts
 var deadline = __nccwpck_require__(4304);
-// EXTERNAL MODULE: ./src/probe/http.ts
-var http = __nccwpck_require__(7440);
+// EXTERNAL MODULE: ./src/probe/http.ts + 1 modules
+var http = __nccwpck_require__(3647);
 ;// CONCATENATED MODULE: ./src/probe/health.ts
 
 const createHealthRequest = (node) => ({
@@ -935,6 +1428,9 @@ const failed = (status, failure, capabilities = []) => ({
 
 // EXTERNAL MODULE: external "node:events"
 var external_node_events_ = __nccwpck_require__(8474);
+// EXTERNAL MODULE: external "node:http2"
+var external_node_http2_ = __nccwpck_require__(2467);
+var external_node_http2_default = /*#__PURE__*/__nccwpck_require__.n(external_node_http2_);
 // EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __nccwpck_require__(7030);
 // EXTERNAL MODULE: ./src/probe/errors.ts
@@ -2306,6 +2802,7 @@ function readField(message, field) {
 
 
 
+
 const RPC_HEADERS = {
     ':method': 'POST',
     ':path': '/RaftAdmin/Configuration',
@@ -2315,11 +2812,11 @@ const RPC_HEADERS = {
 const EMPTY_MESSAGE = Buffer.alloc(5);
 async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
     const origin = `http://${hostname}:${port}`;
-    const startedAt = (0,deadline/* now */.tB)();
+    const startedAt = performance.now();
     const finish = (membership) => ({
         method: 'POST',
         url: origin + RPC_HEADERS[':path'],
-        durationMs: Math.round((0,deadline/* now */.tB)() - startedAt),
+        durationMs: Math.round(performance.now() - startedAt),
         ...membership,
     });
     const portTimeout = new AbortController();
@@ -2331,14 +2828,15 @@ async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
         lookup: dns/* lookupAnyHost */.jr,
         autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * timeoutMs),
     });
-    let cancelTimer;
+    let timer;
     socket.once('connectionAttempt', () => {
-        cancelTimer = (0,deadline/* startTimer */.Ip)(timeoutMs, () => portTimeout.abort());
+        timer = setTimeout(() => portTimeout.abort(), timeoutMs);
     });
     let session;
     try {
         await (0,external_node_events_.once)(socket, 'connect');
-        session = (0,deadline/* withClockPaused */.Xg)(() => openSession(socket, origin));
+        session = external_node_http2_default().connect(origin, { createConnection: () => socket });
+        session.on('error', () => undefined);
         const stream = session.request(RPC_HEADERS, { signal }).end(EMPTY_MESSAGE);
         return finish({ members: await readMemberList(stream, hostname) });
     }
@@ -2346,7 +2844,7 @@ async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
         if (error instanceof OversizedListError)
             return finish({ members: [], isOversized: true });
         const cause = signal.aborted
-            ? (0,deadline/* toTimeoutFailure */.Pc)(session !== undefined, timeoutMs)
+            ? (0,deadline/* toTimeoutFailure */.P)(session !== undefined, timeoutMs)
             : (0,errors/* classifyError */.f)(error);
         return finish({
             members: [],
@@ -2354,7 +2852,7 @@ async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
         });
     }
     finally {
-        cancelTimer?.();
+        clearTimeout(timer);
         session?.destroy();
         socket.destroy();
     }
@@ -2364,11 +2862,6 @@ function combineGroups(groups) {
         return { members: [], isOversized: true };
     const failure = groups.find(({ failure }) => failure)?.failure;
     return failure ? { members: [], failure } : { members: groups.flatMap(({ members }) => members) };
-}
-function openSession(socket, origin) {
-    const http2 = process.getBuiltinModule('node:http2');
-    const session = http2.connect(origin, { createConnection: () => socket });
-    return session.on('error', () => undefined);
 }
 
 ;// CONCATENATED MODULE: ./src/probe/node.ts
@@ -2383,7 +2876,7 @@ function probeNode(node, inputs, network) {
     const { hostname } = node.url;
     const raftTimeoutMs = raft.mode === 'strict' ? timeoutMs : Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS);
     const connection = network.connect(node);
-    return (0,deadline/* withDeadline */.NE)(timeoutMs, async (deadline) => {
+    return (0,deadline/* withDeadline */.N)(timeoutMs, async (deadline) => {
         const [resolvedAddress, health, groups] = await Promise.all([
             (0,dns/* resolveAddress */.tG)(hostname, deadline.signal),
             (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline).finally(connection.close),
@@ -2402,15 +2895,18 @@ function probeNode(node, inputs, network) {
     });
 }
 
+// EXTERNAL MODULE: ./node_modules/aws4/aws4.js
+var aws4 = __nccwpck_require__(8832);
+var aws4_default = /*#__PURE__*/__nccwpck_require__.n(aws4);
 ;// CONCATENATED MODULE: ./src/probe/signing.ts
-async function sign(request, inputs) {
+
+function sign(request, inputs) {
     const { credentials, region } = inputs;
     if (!credentials)
         return request;
-    const { default: aws4 } = await __nccwpck_require__.e(/* import() */ 832).then(__nccwpck_require__.t.bind(__nccwpck_require__, 8832, 23));
     const { method, url, headers, body } = request;
     const target = { service: 'sqs', region, host: url.host, path: '/' };
-    const signed = aws4.sign({ ...target, method, headers, body: body ?? '' }, credentials);
+    const signed = aws4_default().sign({ ...target, method, headers, body: body ?? '' }, credentials);
     const entries = Object.entries(signed.headers ?? {}).map(([name, value]) => [name, `${value}`]);
     return { ...request, headers: Object.fromEntries(entries) };
 }
@@ -2432,8 +2928,8 @@ async function lookUpQueues(node, names, inputs, network) {
                 answers.push({ ...lastError, name });
                 continue;
             }
-            const request = await sign(createLookupRequest(node, name), inputs);
-            const result = await (0,deadline/* withDeadline */.NE)(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, request, deadline));
+            const request = sign(createLookupRequest(node, name), inputs);
+            const result = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, request, deadline));
             network.trace?.(result);
             const answer = { name, node, ...parseLookup(result) };
             answers.push(answer);
@@ -2542,39 +3038,17 @@ async function confirmQueues(evaluation, inputs, network) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Ip: () => (/* binding */ startTimer),
-/* harmony export */   NE: () => (/* binding */ withDeadline),
-/* harmony export */   Pc: () => (/* binding */ toTimeoutFailure),
-/* harmony export */   Xg: () => (/* binding */ withClockPaused),
-/* harmony export */   tB: () => (/* binding */ now)
+/* harmony export */   N: () => (/* binding */ withDeadline),
+/* harmony export */   P: () => (/* binding */ toTimeoutFailure)
 /* harmony export */ });
-let pausedMs = 0;
-const now = () => performance.now() - pausedMs;
-function withClockPaused(load) {
-    const startedAt = performance.now();
-    const result = load();
-    pausedMs += performance.now() - startedAt;
-    return result;
-}
-function startTimer(delayMs, callback) {
-    const endsAt = now() + delayMs;
-    const check = () => {
-        if (now() >= endsAt)
-            callback();
-        else
-            timer = setTimeout(check, endsAt - now());
-    };
-    let timer = setTimeout(check, delayMs);
-    return () => clearTimeout(timer);
-}
 async function withDeadline(timeoutMs, work) {
     const controller = new AbortController();
-    const cancel = startTimer(timeoutMs, () => controller.abort());
+    const timer = setTimeout(() => controller.abort(), timeoutMs);
     try {
         return await work({ timeoutMs, signal: controller.signal });
     }
     finally {
-        cancel();
+        clearTimeout(timer);
     }
 }
 const toTimeoutFailure = (hasConnected, timeoutMs) => ({
@@ -2670,26 +3144,39 @@ function classifyError(error) {
 
 /***/ }),
 
-/***/ 7440:
+/***/ 3647:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   F9: () => (/* binding */ connectDirectly),
-/* harmony export */   Pf: () => (/* binding */ fieldsOf),
-/* harmony export */   Xy: () => (/* binding */ parseJsonFields),
-/* harmony export */   YK: () => (/* binding */ MAX_BODY_BYTES),
-/* harmony export */   cv: () => (/* binding */ exchange),
-/* harmony export */   x8: () => (/* binding */ readBody),
-/* harmony export */   xO: () => (/* binding */ isGatewayError)
-/* harmony export */ });
-/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8474);
-/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_events__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7067);
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__nccwpck_require__.n(node_http__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(182);
-/* harmony import */ var _deadline_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4304);
-/* harmony import */ var _dns_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7817);
-/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(835);
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  YK: () => (/* binding */ MAX_BODY_BYTES),
+  F9: () => (/* binding */ connectDirectly),
+  cv: () => (/* binding */ exchange),
+  Pf: () => (/* binding */ fieldsOf),
+  xO: () => (/* binding */ isGatewayError),
+  Xy: () => (/* binding */ parseJsonFields),
+  x8: () => (/* binding */ readBody)
+});
+
+// EXTERNAL MODULE: external "node:events"
+var external_node_events_ = __nccwpck_require__(8474);
+// EXTERNAL MODULE: external "node:http"
+var external_node_http_ = __nccwpck_require__(7067);
+var external_node_http_default = /*#__PURE__*/__nccwpck_require__.n(external_node_http_);
+;// CONCATENATED MODULE: external "node:https"
+const external_node_https_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:https");
+var external_node_https_default = /*#__PURE__*/__nccwpck_require__.n(external_node_https_namespaceObject);
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/probe/deadline.ts
+var deadline = __nccwpck_require__(4304);
+// EXTERNAL MODULE: ./src/probe/dns.ts
+var dns = __nccwpck_require__(7817);
+// EXTERNAL MODULE: ./src/probe/errors.ts
+var errors = __nccwpck_require__(835);
+;// CONCATENATED MODULE: ./src/probe/http.ts
+
 
 
 
@@ -2700,22 +3187,21 @@ const MAX_BODY_BYTES = 1_024;
 const isGatewayError = (statusCode) => [502, 503, 504].includes(statusCode);
 async function exchange(connection, request, deadline) {
     const headers = { ...request.headers, 'user-agent': 'htfifo-gate' };
-    const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .classifyError */ .f)(error) }));
+    const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,errors/* classifyError */.f)(error) }));
     await new Promise((resolve) => process.nextTick(resolve));
-    const startedAt = (0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .now */ .tB)();
+    const startedAt = performance.now();
     const result = await pending;
     const { method, url } = request;
-    const durationMs = Math.round((0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .now */ .tB)() - startedAt);
+    const durationMs = Math.round(performance.now() - startedAt);
     return { method, url: url.href, proxy: connection.proxy, durationMs, ...result };
 }
-const loadHttps = () => (0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .withClockPaused */ .Xg)(() => process.getBuiltinModule('node:https'));
 const connectDirectly = (node) => {
-    const client = node.url.protocol === 'https:' ? loadHttps() : (node_http__WEBPACK_IMPORTED_MODULE_1___default());
+    const client = node.url.protocol === 'https:' ? (external_node_https_default()) : (external_node_http_default());
     const agent = new client.Agent({ keepAlive: true });
     let isResolving = false;
     const lookup = (name, options, callback) => {
         isResolving = true;
-        const resolve = (0,_model_js__WEBPACK_IMPORTED_MODULE_2__/* .isBehindReverseProxy */ .jI)(node) ? _dns_js__WEBPACK_IMPORTED_MODULE_3__/* .lookupAnyHost */ .jr : _dns_js__WEBPACK_IMPORTED_MODULE_3__/* .lookupSingleHost */ .Dh;
+        const resolve = (0,model/* isBehindReverseProxy */.jI)(node) ? dns/* lookupAnyHost */.jr : dns/* lookupSingleHost */.Dh;
         resolve(name, options, (...result) => {
             isResolving = false;
             callback(...result);
@@ -2737,13 +3223,13 @@ const connectDirectly = (node) => {
         catch (error) {
             if (!signal.aborted)
                 throw error;
-            throw new _errors_js__WEBPACK_IMPORTED_MODULE_4__/* .ProbeError */ .B(isResolving ? { code: 'dns-error', timeoutMs } : (0,_deadline_js__WEBPACK_IMPORTED_MODULE_5__/* .toTimeoutFailure */ .Pc)(hasConnected, timeoutMs));
+            throw new errors/* ProbeError */.B(isResolving ? { code: 'dns-error', timeoutMs } : (0,deadline/* toTimeoutFailure */.P)(hasConnected, timeoutMs));
         }
     }
     return { send, close: () => agent.destroy() };
 };
 async function readResponse(request) {
-    const events = [(0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'response'), (0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'upgrade')];
+    const events = [(0,external_node_events_.once)(request, 'response'), (0,external_node_events_.once)(request, 'upgrade')];
     const [response, socket] = (await Promise.race(events));
     socket?.destroy();
     const { statusCode = 0, headers } = response;
@@ -2874,8 +3360,8 @@ class DecodedURL extends URL {
 //# sourceMappingURL=proxy.js.map
 // EXTERNAL MODULE: ./src/probe/errors.ts
 var errors = __nccwpck_require__(835);
-// EXTERNAL MODULE: ./src/probe/http.ts
-var http = __nccwpck_require__(7440);
+// EXTERNAL MODULE: ./src/probe/http.ts + 1 modules
+var http = __nccwpck_require__(3647);
 ;// CONCATENATED MODULE: ./src/probe/proxy.ts
 
 

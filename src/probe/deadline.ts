@@ -1,29 +1,5 @@
 import type { Failure } from '../model.ts'
 
-let pausedMs = 0
-
-/** The probe clock, on which timeouts and latencies are measured. */
-export const now = (): number => performance.now() - pausedMs
-
-/** Pauses the probe clock while loading or initializing a module, so that no node is charged for it. */
-export function withClockPaused<T>(load: () => T): T {
-  const startedAt = performance.now()
-  const result = load()
-  pausedMs += performance.now() - startedAt
-  return result
-}
-
-/** Calls back after a delay on the probe clock. Returns a function that cancels the timer. */
-export function startTimer(delayMs: number, callback: () => void): () => void {
-  const endsAt = now() + delayMs
-  const check = () => {
-    if (now() >= endsAt) callback()
-    else timer = setTimeout(check, endsAt - now())
-  }
-  let timer = setTimeout(check, delayMs)
-  return () => clearTimeout(timer)
-}
-
 /** A timeout, and the signal that aborts when it expires. */
 export interface Deadline {
   timeoutMs: number
@@ -36,11 +12,11 @@ export async function withDeadline<T>(
   work: (deadline: Deadline) => Promise<T>,
 ): Promise<T> {
   const controller = new AbortController()
-  const cancel = startTimer(timeoutMs, () => controller.abort())
+  const timer = setTimeout(() => controller.abort(), timeoutMs)
   try {
     return await work({ timeoutMs, signal: controller.signal })
   } finally {
-    cancel()
+    clearTimeout(timer)
   }
 }
 

@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import http from 'node:http'
+import https from 'node:https'
 import type { LookupFunction } from 'node:net'
 import type { Readable } from 'node:stream'
 import {
@@ -8,7 +9,7 @@ import {
   isBehindReverseProxy,
   type RequestTrace,
 } from '../model.ts'
-import { type Deadline, now, toTimeoutFailure, withClockPaused } from './deadline.ts'
+import { type Deadline, toTimeoutFailure } from './deadline.ts'
 import { lookupAnyHost, lookupSingleHost } from './dns.ts'
 import { classifyError, ProbeError } from './errors.ts'
 
@@ -69,22 +70,19 @@ export async function exchange(
     (response) => ({ response }),
     (error: unknown) => ({ failure: classifyError(error) }),
   )
-  // Start timing once the socket is connecting. Until the next tick, the process is still loading
-  // parts of node:http and building the requests to other nodes, which is not this node's latency.
+  // Until the next tick, the process is still building the requests to other nodes. Counting that
+  // would double the reported latency.
   await new Promise((resolve) => process.nextTick(resolve))
-  const startedAt = now()
+  const startedAt = performance.now()
   const result = await pending
   const { method, url } = request
-  const durationMs = Math.round(now() - startedAt)
+  const durationMs = Math.round(performance.now() - startedAt)
   return { method, url: url.href, proxy: connection.proxy, durationMs, ...result }
 }
 
-/** `node:https` is slow to load, and most clusters don't need it. */
-const loadHttps = () => withClockPaused(() => process.getBuiltinModule('node:https'))
-
 /** Connects to the node itself, ignoring the runner's proxy. */
 export const connectDirectly: Connect = (node) => {
-  const client = node.url.protocol === 'https:' ? loadHttps() : http
+  const client = node.url.protocol === 'https:' ? https : http
   const agent = new client.Agent({ keepAlive: true })
   let isResolving = false
   const lookup: LookupFunction = (name, options, callback) => {

@@ -43,7 +43,8 @@ async function readMessage(stream: AsyncIterable<Buffer>): Promise<Buffer> {
 const declaredLength = (frame: Buffer): number =>
   frame.length >= PREFIX_BYTES && frame[0] === 0 ? frame.readUInt32BE(1) : 0
 
-// n nodes report n² members, but nearly the same ones. Usually, whole lists are identical too.
+// n nodes report n² members, but nearly the same ones, and usually in identical lists. Without a
+// cache, 500 nodes take three times as long and time out.
 let lastList: { message: Buffer; members: Member[] } | undefined
 const decodedMembers = new Map<string, Member>()
 

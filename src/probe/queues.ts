@@ -35,7 +35,7 @@ export async function lookUpQueues(
         answers.push({ ...lastError, name })
         continue
       }
-      const request = await sign(createLookupRequest(node, name), inputs)
+      const request = sign(createLookupRequest(node, name), inputs)
       const result = await withDeadline(inputs.timeoutMs, (deadline) =>
         exchange(connection, request, deadline),
       )

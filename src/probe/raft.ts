@@ -1,8 +1,8 @@
 import { once } from 'node:events'
-import type { ClientHttp2Session } from 'node:http2'
-import { connect, type Socket } from 'node:net'
+import http2 from 'node:http2'
+import { connect } from 'node:net'
 import type { Membership, RequestTrace } from '../model.ts'
-import { type Deadline, now, startTimer, toTimeoutFailure, withClockPaused } from './deadline.ts'
+import { type Deadline, toTimeoutFailure } from './deadline.ts'
 import { lookupAnyHost, stripBrackets } from './dns.ts'
 import { classifyError } from './errors.ts'
 import { OversizedListError, readMemberList } from './member-list.ts'
@@ -26,11 +26,11 @@ export async function queryMembers(
   nodeDeadline: Deadline,
 ): Promise<GroupQuery> {
   const origin = `http://${hostname}:${port}`
-  const startedAt = now()
+  const startedAt = performance.now()
   const finish = (membership: Membership): GroupQuery => ({
     method: 'POST',
     url: origin + RPC_HEADERS[':path'],
-    durationMs: Math.round(now() - startedAt),
+    durationMs: Math.round(performance.now() - startedAt),
     ...membership,
   })
 
@@ -45,15 +45,16 @@ export async function queryMembers(
     autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * timeoutMs),
   })
   // The port's timer starts after DNS, so a slow name server doesn't use it up.
-  let cancelTimer: (() => void) | undefined
+  let timer: NodeJS.Timeout | undefined
   socket.once('connectionAttempt', () => {
-    cancelTimer = startTimer(timeoutMs, () => portTimeout.abort())
+    timer = setTimeout(() => portTimeout.abort(), timeoutMs)
   })
 
-  let session: ClientHttp2Session | undefined
+  let session: http2.ClientHttp2Session | undefined
   try {
     await once(socket, 'connect')
-    session = withClockPaused(() => openSession(socket, origin))
+    session = http2.connect(origin, { createConnection: () => socket })
+    session.on('error', () => undefined) // The stream fails with the same error.
     const stream = session.request(RPC_HEADERS, { signal }).end(EMPTY_MESSAGE)
     return finish({ members: await readMemberList(stream, hostname) })
   } catch (error) {
@@ -66,7 +67,7 @@ export async function queryMembers(
       failure: { code: 'raft-unavailable', evidence: `${port}`, cause },
     })
   } finally {
-    cancelTimer?.()
+    clearTimeout(timer)
     session?.destroy()
     socket.destroy()
   }
@@ -77,11 +78,4 @@ export function combineGroups(groups: Membership[]): Membership {
   if (groups.some(({ isOversized }) => isOversized)) return { members: [], isOversized: true }
   const failure = groups.find(({ failure }) => failure)?.failure
   return failure ? { members: [], failure } : { members: groups.flatMap(({ members }) => members) }
-}
-
-/** `node:http2` loads only now, because most networks block the Raft port. */
-function openSession(socket: Socket, origin: string): ClientHttp2Session {
-  const http2 = process.getBuiltinModule('node:http2')
-  const session = http2.connect(origin, { createConnection: () => socket })
-  return session.on('error', () => undefined) // The stream fails with the same error.
 }
