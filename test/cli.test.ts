@@ -8,6 +8,7 @@ import { startCluster } from './fakes/cluster.ts'
 import { startLookupCluster } from './fakes/lookup-cluster.ts'
 import { verifySignature } from './fakes/sigv4.ts'
 import { stabilize } from './helpers/format-run.ts'
+import { preload } from './helpers/preload.ts'
 
 /** The source, unless COMMAND names an installed CLI. */
 const { COMMAND = 'node src/gate.ts', PATH } = process.env
@@ -104,4 +105,19 @@ test.concurrent('--help covers every input, and like --version writes no step ou
       name.includes('key') ? `HTFIFO_${name.toUpperCase().replaceAll('-', '_')}` : `--${name} <`,
     )
   await expect(help.stdout).toMatchFileSnapshot('snapshots/cli-help.txt')
+})
+
+test.concurrent.for([
+  ['20.18.0', 2],
+  ['20.18.1', 0],
+  ['21.7.3', 2],
+  ['22.0.0', 2],
+  ['22.1.0', 0],
+])('on Node.js %s, it exits %i', async ([version, expected], { expect }) => {
+  const { peers } = await startCluster(['ready'], { host: '127.0.0.1' })
+  const { exitCode, stderr } = await run(
+    `${peers} --raft-port none`,
+    preload(`Object.defineProperty(process.versions, 'node', { value: '${version}' })`),
+  )
+  expect([exitCode, stderr.includes('needs Node.js')]).toEqual([expected, expected === 2])
 })

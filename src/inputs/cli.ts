@@ -136,11 +136,12 @@ function rejectCredentialOptions(argv: string[]): string | undefined {
   )
 }
 
-/** An older Node.js would fail later with a confusing error. */
+/** Matches `engines` in `package.json`. Other versions lack `URL.parse`, or are too old for undici. */
 function checkNodeVersion(): string | undefined {
   const [major = 0, minor = 0, patch = 0] = process.versions.node.split('.').map(Number)
-  const isSupported = major * 1e6 + minor * 1e3 + patch >= 20_018_001
+  const version = major * 1e6 + minor * 1e3 + patch
+  const isSupported = version >= (major === 20 ? 20_018_001 : 22_001_000)
   return isSupported
     ? undefined
-    : `htfifo-gate needs Node.js 20.18.1 or newer, but this is ${process.version}`
+    : `htfifo-gate needs Node.js 22.1 or later, or 20.x from 20.18.1, but this is ${process.version}`
 }
