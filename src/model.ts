@@ -1,3 +1,5 @@
+import type { ClusterFailureCode, FailureCode, NodeFailureCode } from './failure-kinds.ts'
+
 /** The version in `package.json`. A test keeps the two in sync. */
 export const VERSION = '1.0.0'
 
@@ -70,52 +72,6 @@ export class InputError extends Error {
 
 /** `raft-port` left empty, set to ports, or set to `none`. */
 export type RaftMode = 'best-effort' | 'strict' | 'off'
-
-/** Why a single node fails the gate. `policy/failures.ts` says what each code means for the verdict. */
-export type NodeFailureCode =
-  | 'too-old'
-  | 'too-old-image' // Alone on the loopback, so probably an image under test.
-  | 'missing-capability'
-  | 'unhealthy'
-  | 'down-after-not-ready'
-  | 'refused'
-  | 'all-refused' // Every node refused, which suggests a wrong port.
-  | 'sqs-port-closed' // The Raft port still responds.
-  | 'tunnel-refused'
-  | 'reset'
-  | 'tunnel-reset'
-  | 'connect-failed'
-  | 'response-timeout'
-  | 'server-error'
-  | 'down-behind-proxy' // A `proxy-upstream-error`, while other nodes answer through that proxy.
-  | 'not-a-member'
-  | 'multiple-addresses'
-  | 'dns-error'
-  | 'member-dns-error'
-  | 'expects-http'
-  | 'expects-https'
-  | 'https-redirect'
-  | 'not-http'
-  | 'bad-certificate'
-  | 'proxy-error'
-  | 'proxy-upstream-error' // The runner's proxy got no response from the node.
-  | 'login-required'
-  | 'unexpected-status'
-  | 'invalid-body'
-  | 'oversized-body'
-  | 'request-failed'
-  | 'membership-mismatch'
-  | 'raft-unavailable'
-
-/** Why the gate can't be sure that it probed the whole cluster. */
-export type ClusterFailureCode =
-  | 'unprobed-members'
-  | 'single-node'
-  | 'discovery-incomplete'
-  | 'too-many-nodes'
-
-/** Every reason for which the gate can fail. */
-export type FailureCode = NodeFailureCode | ClusterFailureCode
 
 /** A failure and the facts behind it. */
 export interface Failure<Code extends FailureCode = NodeFailureCode> {

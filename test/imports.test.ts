@@ -2,16 +2,20 @@ import { globSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { expect, test } from 'vitest'
 
-/** What each part of `src` may import, apart from its own files. */
+/** The types and constants that every part of `src` may import. */
+const SHARED = ['model.ts', 'failure-kinds.ts']
+
+/** What else each part may import, apart from its own files. */
 const ALLOWED: Record<string, string[]> = {
+  'failure-kinds.ts': [],
   'model.ts': [],
-  policy: ['model.ts'],
-  inputs: ['model.ts', 'packages'],
-  probe: ['model.ts', 'packages'],
-  report: ['model.ts', 'policy', 'packages'],
-  'poll.ts': ['model.ts', 'policy', 'probe', 'packages'],
-  'gate.ts': ['model.ts', 'inputs', 'probe', 'poll.ts', 'report', 'packages'],
-  canary: ['model.ts', 'inputs', 'probe', 'poll.ts', 'report', 'packages'],
+  policy: [],
+  inputs: ['packages'],
+  probe: ['packages'],
+  report: ['policy', 'packages'],
+  'poll.ts': ['policy', 'probe', 'packages'],
+  'gate.ts': ['inputs', 'probe', 'poll.ts', 'report', 'packages'],
+  canary: ['inputs', 'probe', 'poll.ts', 'report', 'packages'],
 }
 
 const partOf = (path: string) => relative('src', path).replace(/\/.*/, '')
@@ -21,5 +25,5 @@ test.each(globSync('src/**/*.ts'))('%s imports only what its layer allows', (fil
   const imported = [...readFileSync(file, 'utf8').matchAll(/(?:from |import |import\()'([^']+)'/g)]
     .map(([, path = '']) => (path.startsWith('.') ? partOf(join(dirname(file), path)) : 'packages'))
     .filter((part) => part !== own)
-  expect(ALLOWED[own]).toEqual(expect.arrayContaining(imported))
+  expect([...SHARED, ...ALLOWED[own]]).toEqual(expect.arrayContaining(imported))
 })

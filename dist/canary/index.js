@@ -27160,6 +27160,63 @@ const toFailure = (error) => error instanceof _model_js__WEBPACK_IMPORTED_MODULE
 
 /***/ }),
 
+/***/ 9139:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   I: () => (/* binding */ kindOf)
+/* harmony export */ });
+/* unused harmony export FAILURE_KINDS */
+const NODE_FAILURE_KINDS = {
+    'too-old': 'not-ready',
+    'too-old-image': 'not-ready',
+    'missing-capability': 'not-ready',
+    unhealthy: 'not-ready',
+    'down-after-not-ready': 'not-ready',
+    refused: 'outage',
+    'all-refused': 'outage',
+    'sqs-port-closed': 'outage',
+    'tunnel-refused': 'outage',
+    reset: 'outage',
+    'tunnel-reset': 'outage',
+    'response-timeout': 'outage',
+    'connect-failed': 'outage',
+    'server-error': 'outage',
+    'down-behind-proxy': 'outage',
+    'not-a-member': 'outage',
+    'multiple-addresses': 'configuration',
+    'dns-error': 'configuration',
+    'member-dns-error': 'configuration',
+    'expects-http': 'configuration',
+    'expects-https': 'configuration',
+    'https-redirect': 'configuration',
+    'not-http': 'configuration',
+    'bad-certificate': 'configuration',
+    'proxy-error': 'configuration',
+    'proxy-upstream-error': 'configuration',
+    'login-required': 'configuration',
+    'unexpected-status': 'configuration',
+    'invalid-body': 'configuration',
+    'oversized-body': 'configuration',
+    'request-failed': 'configuration',
+    'membership-mismatch': 'membership',
+    'raft-unavailable': 'membership',
+};
+const CLUSTER_FAILURE_KINDS = {
+    'unprobed-members': 'membership',
+    'single-node': 'membership',
+    'discovery-incomplete': 'membership',
+    'too-many-nodes': 'limit',
+};
+const FAILURE_KINDS = {
+    ...NODE_FAILURE_KINDS,
+    ...CLUSTER_FAILURE_KINDS,
+};
+const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
+
+
+/***/ }),
+
 /***/ 4371:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
@@ -27266,57 +27323,6 @@ class InputError extends Error {
     }
 }
 const isReady = ({ health }) => health.status === 'advertises';
-
-
-/***/ }),
-
-/***/ 1723:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   I: () => (/* binding */ kindOf)
-/* harmony export */ });
-/* unused harmony export FAILURE_KINDS */
-const FAILURE_KINDS = {
-    'too-old': 'not-ready',
-    'too-old-image': 'not-ready',
-    'missing-capability': 'not-ready',
-    unhealthy: 'not-ready',
-    'down-after-not-ready': 'not-ready',
-    refused: 'outage',
-    'all-refused': 'outage',
-    'sqs-port-closed': 'outage',
-    'tunnel-refused': 'outage',
-    reset: 'outage',
-    'tunnel-reset': 'outage',
-    'connect-failed': 'outage',
-    'response-timeout': 'outage',
-    'server-error': 'outage',
-    'down-behind-proxy': 'outage',
-    'not-a-member': 'outage',
-    'multiple-addresses': 'configuration',
-    'dns-error': 'configuration',
-    'member-dns-error': 'configuration',
-    'expects-http': 'configuration',
-    'expects-https': 'configuration',
-    'https-redirect': 'configuration',
-    'not-http': 'configuration',
-    'bad-certificate': 'configuration',
-    'proxy-error': 'configuration',
-    'proxy-upstream-error': 'configuration',
-    'login-required': 'configuration',
-    'unexpected-status': 'configuration',
-    'invalid-body': 'configuration',
-    'oversized-body': 'configuration',
-    'request-failed': 'configuration',
-    'membership-mismatch': 'membership',
-    'raft-unavailable': 'membership',
-    'unprobed-members': 'membership',
-    'single-node': 'membership',
-    'discovery-incomplete': 'membership',
-    'too-many-nodes': 'limit',
-};
-const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 
 
 /***/ }),
@@ -27471,8 +27477,8 @@ function inferSqsPort({ peers, defaultPort }) {
     return ports.size === 1 ? port : defaultPort;
 }
 
-// EXTERNAL MODULE: ./src/policy/failures.ts
-var failures = __nccwpck_require__(1723);
+// EXTERNAL MODULE: ./src/failure-kinds.ts
+var failure_kinds = __nccwpck_require__(9139);
 ;// CONCATENATED MODULE: ./src/policy/history.ts
 
 
@@ -27496,7 +27502,7 @@ function remember(history, probed, required) {
         notReady.delete(key);
     for (const node of required) {
         const { failure } = node.health;
-        if (failure && (0,failures/* kindOf */.I)(failure) === 'not-ready')
+        if (failure && (0,failure_kinds/* kindOf */.I)(failure) === 'not-ready')
             for (const key of keysOf(node))
                 notReady.set(key, failure);
     }
@@ -27580,7 +27586,7 @@ function createDiagnosis(required, cluster) {
     const isStandalone = required.length === 1 && members.length < 2;
     const haveAllRefused = required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused');
     const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
-    const answered = required.filter((node) => (0,model/* isReady */.i_)(node) || (0,failures/* kindOf */.I)(node.health.failure) === 'not-ready');
+    const answered = required.filter((node) => (0,model/* isReady */.i_)(node) || (0,failure_kinds/* kindOf */.I)(node.health.failure) === 'not-ready');
     const workingProxies = new Set(answered.map(({ proxy }) => proxy).filter(Boolean));
     const isNotAMember = (node) => isAnyPeerAMember &&
         node.resolvedAddress !== undefined &&
@@ -27607,7 +27613,7 @@ function createDiagnosis(required, cluster) {
     };
     return (node, failure) => {
         const refined = refine(node, failure);
-        const wasNotReady = node.earlierNotReady && (0,failures/* kindOf */.I)(refined) === 'outage';
+        const wasNotReady = node.earlierNotReady && (0,failure_kinds/* kindOf */.I)(refined) === 'outage';
         return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined;
     };
 }
@@ -27641,7 +27647,7 @@ function findRequiredNodes(probed, discovery) {
     }
     return required;
 }
-const reportsNotReady = ({ health, earlierNotReady }) => (0,failures/* kindOf */.I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
+const reportsNotReady = ({ health, earlierNotReady }) => (0,failure_kinds/* kindOf */.I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
 const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotReady(node) || node.latestMembers.length > 0;
 
 ;// CONCATENATED MODULE: ./src/policy/verdict.ts
@@ -27684,7 +27690,7 @@ function hasOnlyOutages(evaluation) {
     return kinds.length > 0 && kinds.every((kind) => kind === 'outage');
 }
 const isWorthRetrying = (verdict) => verdict.outcome === 'failed' && !failureKinds(verdict).includes('limit');
-const failureKinds = ({ nodes, clusterFailure }) => [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => (0,failures/* kindOf */.I)(one) ?? []);
+const failureKinds = ({ nodes, clusterFailure }) => [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => (0,failure_kinds/* kindOf */.I)(one) ?? []);
 const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state }) => state === 'partitioned');
 
 // EXTERNAL MODULE: ./src/probe/dns.ts + 1 modules
@@ -29582,7 +29588,7 @@ const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 /* harmony export */   T: () => (/* binding */ advise),
 /* harmony export */   j: () => (/* binding */ sortFailing)
 /* harmony export */ });
-/* harmony import */ var _policy_failures_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1723);
+/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
 /* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3501);
 /* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(301);
 /* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7999);
@@ -29632,7 +29638,7 @@ function adviseOnCluster({ clusterFailure }, context) {
 }
 function suggestWait({ outcome, nodes }, context) {
     const { timeoutMs, waitMs } = context.inputs;
-    const hasOutage = nodes.some(({ failure }) => (0,_policy_failures_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'outage');
+    const hasOutage = nodes.some(({ failure }) => (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'outage');
     if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
         return [];
     return [
@@ -29652,8 +29658,8 @@ function suggestWait({ outcome, nodes }, context) {
 /* harmony export */   mY: () => (/* binding */ describeClusterFailure),
 /* harmony export */   wh: () => (/* binding */ describeMembership)
 /* harmony export */ });
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _policy_failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1723);
+/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(182);
 /* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5446);
 /* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(301);
 /* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2822);
@@ -29675,7 +29681,7 @@ const CLUSTER_MESSAGES = {
     },
     'discovery-incomplete': {
         problem: 'discovery kept finding new members',
-        detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
+        detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
         remediation: (context) => `List every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
     },
     'too-many-nodes': {
@@ -29701,7 +29707,7 @@ function describeScope({ nodes, discovery }, context) {
         : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`;
 }
 function describeMembership({ nodes, discovery, clusterFailure }) {
-    const hasMismatch = nodes.some(({ failure }) => (0,_policy_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .kindOf */ .I)(failure) === 'membership');
+    const hasMismatch = nodes.some(({ failure }) => (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'membership');
     if (clusterFailure || hasMismatch)
         return 'membership check failed';
     return {

@@ -1,5 +1,5 @@
+import type { ClusterFailureCode } from '../failure-kinds.ts'
 import {
-  type ClusterFailureCode,
   type DiscoveryStatus,
   type Failure,
   isReady,

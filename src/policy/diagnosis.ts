@@ -1,5 +1,5 @@
+import { kindOf } from '../failure-kinds.ts'
 import { type Failure, isBehindReverseProxy, isReady, type Observation } from '../model.ts'
-import { kindOf } from './failures.ts'
 import { hostOf, isLoopback } from './identity.ts'
 import type { ClusterMembers } from './members.ts'
 

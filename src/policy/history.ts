@@ -1,5 +1,5 @@
+import { kindOf } from '../failure-kinds.ts'
 import { type Failure, isReady, type Member, type Observation, type ProbeResult } from '../model.ts'
-import { kindOf } from './failures.ts'
 import { endpointOf } from './identity.ts'
 
 /** What a run remembers between polls, so that a node stays required after it stops responding. */

@@ -1,5 +1,5 @@
+import { kindOf } from '../failure-kinds.ts'
 import { type DiscoveryStatus, isReady, type Observation, type RaftMode } from '../model.ts'
-import { kindOf } from './failures.ts'
 import { hostOf } from './identity.ts'
 import type { ClusterMembers } from './members.ts'
 

@@ -1,3 +1,4 @@
+import { type FailureKind, kindOf } from '../failure-kinds.ts'
 import type {
   Evaluation,
   Observation,
@@ -10,7 +11,6 @@ import { createAgreementCheck } from './agreement.ts'
 import { checkCoverage } from './coverage.ts'
 import { createDiagnosis } from './diagnosis.ts'
 import { checkLimits } from './discovery.ts'
-import { type FailureKind, kindOf } from './failures.ts'
 import { findRaftIds, mergeMembers } from './members.ts'
 import { classifyDiscovery, findRequiredNodes } from './required-nodes.ts'
 

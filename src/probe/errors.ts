@@ -1,4 +1,5 @@
-import type { Failure, NodeFailureCode } from '../model.ts'
+import type { NodeFailureCode } from '../failure-kinds.ts'
+import type { Failure } from '../model.ts'
 
 /** Carries an already classified failure through an API that only passes errors. */
 export class ProbeError extends Error {

@@ -1,4 +1,5 @@
-import type { ClusterNode, Failure, Health, HealthStatus, NodeFailureCode } from '../model.ts'
+import type { NodeFailureCode } from '../failure-kinds.ts'
+import type { ClusterNode, Failure, Health, HealthStatus } from '../model.ts'
 import {
   type Exchange,
   type HttpRequest,

@@ -1,5 +1,5 @@
+import { kindOf } from '../failure-kinds.ts'
 import type { RequiredNode, Verdict } from '../model.ts'
-import { kindOf } from '../policy/failures.ts'
 import { CLUSTER_MESSAGES, describeClusterFailure } from './cluster-messages.ts'
 import { type Context, input } from './context.ts'
 import { detailOf, statusOf } from './failures.ts'

@@ -1,5 +1,5 @@
-import { type ClusterFailureCode, type Evaluation, type Failure, MAX_WAVES } from '../model.ts'
-import { kindOf } from '../policy/failures.ts'
+import { type ClusterFailureCode, kindOf } from '../failure-kinds.ts'
+import { type Evaluation, type Failure, MAX_WAVES } from '../model.ts'
 import { isLoopback } from '../policy/identity.ts'
 import { type Context, input } from './context.ts'
 import { nameMembers, nameNodes } from './names.ts'

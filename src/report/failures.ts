@@ -1,4 +1,5 @@
-import type { Failure, NodeFailureCode, ProbeResult, RequiredNode } from '../model.ts'
+import type { NodeFailureCode } from '../failure-kinds.ts'
+import type { Failure, ProbeResult, RequiredNode } from '../model.ts'
 import { nameMembers } from './names.ts'
 import { nowDown, STATUS, type Status } from './statuses.ts'
 import { formatDuration, lowerFirst, untrusted } from './text.ts'

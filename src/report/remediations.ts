@@ -1,4 +1,5 @@
-import type { NodeFailureCode, RequiredNode } from '../model.ts'
+import type { NodeFailureCode } from '../failure-kinds.ts'
+import type { RequiredNode } from '../model.ts'
 import { type Context, input, runbook } from './context.ts'
 import { addressWithPort, nameMembers } from './names.ts'
 import { code, formatDuration } from './text.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { FAILURE_KINDS } from '../../src/policy/failures.ts'
+import { FAILURE_KINDS } from '../../src/failure-kinds.ts'
 import {
   DOWN,
   discovered,

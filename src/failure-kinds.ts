@@ -1,5 +1,3 @@
-import type { Failure, FailureCode } from '../model.ts'
-
 /** What a failure means for the verdict. Every kind fails the gate; `queues` excuses only outages. */
 export type FailureKind =
   /** elastickv reported that it is not ready. */
@@ -13,24 +11,24 @@ export type FailureKind =
   /** The cluster is larger than the gate supports, so waiting is pointless. */
   | 'limit'
 
-/** The only place where a failure code gets its meaning for the verdict. */
-export const FAILURE_KINDS: Record<FailureCode, FailureKind> = {
+/** Every reason for which a single node fails the gate, and its meaning for the verdict. */
+const NODE_FAILURE_KINDS = {
   'too-old': 'not-ready',
-  'too-old-image': 'not-ready',
+  'too-old-image': 'not-ready', // Alone on the loopback, so probably an image under test.
   'missing-capability': 'not-ready',
   unhealthy: 'not-ready',
   'down-after-not-ready': 'not-ready',
 
   refused: 'outage',
-  'all-refused': 'outage',
-  'sqs-port-closed': 'outage',
+  'all-refused': 'outage', // Every node refused, which suggests a wrong port.
+  'sqs-port-closed': 'outage', // The Raft port still responds.
   'tunnel-refused': 'outage',
   reset: 'outage',
   'tunnel-reset': 'outage',
-  'connect-failed': 'outage',
   'response-timeout': 'outage',
+  'connect-failed': 'outage',
   'server-error': 'outage',
-  'down-behind-proxy': 'outage',
+  'down-behind-proxy': 'outage', // A `proxy-upstream-error`, while other nodes answer through it.
   'not-a-member': 'outage',
 
   'multiple-addresses': 'configuration',
@@ -42,7 +40,7 @@ export const FAILURE_KINDS: Record<FailureCode, FailureKind> = {
   'not-http': 'configuration',
   'bad-certificate': 'configuration',
   'proxy-error': 'configuration',
-  'proxy-upstream-error': 'configuration',
+  'proxy-upstream-error': 'configuration', // The runner's proxy got no response from the node.
   'login-required': 'configuration',
   'unexpected-status': 'configuration',
   'invalid-body': 'configuration',
@@ -51,13 +49,31 @@ export const FAILURE_KINDS: Record<FailureCode, FailureKind> = {
 
   'membership-mismatch': 'membership',
   'raft-unavailable': 'membership',
+} satisfies Record<string, FailureKind>
+
+/** Every reason for which the gate can't be sure that it probed the whole cluster. */
+const CLUSTER_FAILURE_KINDS = {
   'unprobed-members': 'membership',
   'single-node': 'membership',
   'discovery-incomplete': 'membership',
-
   'too-many-nodes': 'limit',
+} satisfies Record<string, FailureKind>
+
+/** Why a single node fails the gate. */
+export type NodeFailureCode = keyof typeof NODE_FAILURE_KINDS
+
+/** Why the cluster as a whole fails the gate. */
+export type ClusterFailureCode = keyof typeof CLUSTER_FAILURE_KINDS
+
+/** Every reason for which the gate can fail. */
+export type FailureCode = NodeFailureCode | ClusterFailureCode
+
+/** The kind of each failure code. */
+export const FAILURE_KINDS: Record<FailureCode, FailureKind> = {
+  ...NODE_FAILURE_KINDS,
+  ...CLUSTER_FAILURE_KINDS,
 }
 
 /** The kind of a failure, if there is one. */
-export const kindOf = (failure: Failure<FailureCode> | undefined): FailureKind | undefined =>
+export const kindOf = (failure: { code: FailureCode } | undefined): FailureKind | undefined =>
   failure && FAILURE_KINDS[failure.code]
