@@ -73,13 +73,21 @@ export class InputError extends Error {
 /** `raft-port` left empty, set to ports, or set to `none`. */
 export type RaftMode = 'best-effort' | 'strict' | 'off'
 
-/** A failure and the facts behind it. */
+/** A failure and the facts behind it. Text from the network is untrusted. */
 export interface Failure<Code extends FailureCode = NodeFailureCode> {
   code: Code
-  /** What was observed, such as an HTTP status or a socket error. Untrusted text. */
-  evidence?: string
-  /** The response body, or the part of it that matters. Untrusted text. */
+  /** The capability that the node lacks. */
+  capability?: string
+  statusCode?: number
+  /** The target of a redirect. */
+  location?: string
+  /** The response body, or the part of it that matters. */
   body?: string
+  /** The message of a socket, TLS or protocol error. */
+  error?: string
+  /** The addresses that a host name resolves to. */
+  addresses?: string[]
+  raftPort?: number
   /** Set if the failure is a timeout. */
   timeoutMs?: number
   /** The members involved. */
@@ -190,9 +198,7 @@ export interface Queue {
   state: QueueState
   /** The node that this result came from. */
   node?: ClusterNode
-  /** Its status and error message. Untrusted text. */
-  evidence?: string
-  /** Why it did not respond. */
+  /** Why the node gave no definite answer. */
   failure?: Failure
 }
 

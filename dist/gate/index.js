@@ -1378,7 +1378,10 @@ var dns = __nccwpck_require__(7817);
 var deadline = __nccwpck_require__(4304);
 // EXTERNAL MODULE: ./src/probe/http.ts + 1 modules
 var http = __nccwpck_require__(3647);
+// EXTERNAL MODULE: ./src/probe/http-status.ts
+var http_status = __nccwpck_require__(6319);
 ;// CONCATENATED MODULE: ./src/probe/health.ts
+
 
 const createHealthRequest = (node) => ({
     method: 'GET',
@@ -1389,11 +1392,11 @@ function parseHealth({ response, failure }, capability) {
     if (!response)
         return failed(failure.timeoutMs ? 'timeout' : 'unreachable', failure);
     if (response.statusCode !== 200)
-        return failed('http-error', classifyStatus(response));
+        return failed('http-error', (0,http_status/* classifyStatus */.xo)(response));
     const body = `${response.body}`.trim();
     const lacksCapability = {
         code: capability === 'htfifo' ? 'too-old' : 'missing-capability',
-        evidence: capability,
+        capability,
     };
     if (body === 'ok')
         return failed('legacy', lacksCapability);
@@ -1408,22 +1411,6 @@ function parseHealth({ response, failure }, capability) {
     if (!capabilities.includes(capability))
         return failed('missing-capability', lacksCapability, capabilities);
     return { status: 'advertises', capabilities };
-}
-function classifyStatus({ statusCode, location = '', body, mayBeFromProxy, }) {
-    const withCode = (code) => ({
-        code,
-        evidence: `HTTP ${statusCode}`,
-        body: location || `${body}`.trim(),
-    });
-    if (mayBeFromProxy)
-        return withCode((0,http/* isGatewayError */.xO)(statusCode) ? 'proxy-upstream-error' : 'proxy-error');
-    if (/^https:.*\/sqs_health$/.test(location))
-        return { code: 'https-redirect', evidence: location };
-    if (location || statusCode === 401 || statusCode === 403)
-        return withCode('login-required');
-    if (statusCode === 400 && /https/i.test(`${body}`))
-        return { code: 'expects-https' };
-    return withCode(statusCode >= 500 ? 'server-error' : 'unexpected-status');
 }
 const isStringArray = (value) => Array.isArray(value) && value.every((item) => typeof item === 'string');
 const failed = (status, failure, capabilities = []) => ({
@@ -2854,7 +2841,7 @@ async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
             : (0,errors/* classifyError */.f)(error);
         return finish({
             members: [],
-            failure: { code: 'raft-unavailable', evidence: `${port}`, cause },
+            failure: { code: 'raft-unavailable', raftPort: port, cause },
         });
     }
     finally {
@@ -2921,6 +2908,7 @@ function sign(request, inputs) {
 
 
 
+
 const CONNECTIONS_PER_NODE = 4;
 const DEFINITE_STATES = ['partitioned', 'not-partitioned', 'missing'];
 async function lookUpQueues(node, names, inputs, network) {
@@ -2969,14 +2957,16 @@ function parseLookup({ response, failure }) {
     }
     if (message === 'queue does not exist')
         return { state: 'missing' };
-    const text = typeof message === 'string' ? message : `${body}`.trim();
-    const withEvidence = (state) => ({
-        state,
-        evidence: `HTTP ${statusCode} ${text}`.trim(),
-    });
+    const error = {
+        ...(0,http_status/* classifyStatus */.xo)(response),
+        ...(typeof message === 'string' && { body: message }),
+    };
     if (statusCode === 403 && typeof type === 'string' && AUTH_ERROR.test(type))
-        return withEvidence('unauthorized');
-    return withEvidence(statusCode >= 500 ? 'unavailable' : 'unexpected-response');
+        return { state: 'unauthorized', failure: error };
+    return {
+        state: (0,http_status/* isServerError */.GQ)(statusCode) ? 'unavailable' : 'unexpected-response',
+        failure: error,
+    };
 }
 
 ;// CONCATENATED MODULE: ./src/poll.ts
@@ -3092,8 +3082,8 @@ function configureDns(nodeCount, timeoutMs) {
 const lookupAnyHost = (name, options, callback) => (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { ...options, all: true, order: 'ipv4first' }, callback);
 const lookupSingleHost = (name, options, callback) => (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
     if (!error && !isSingleHost(addresses)) {
-        const evidence = [...new Set(addresses.map(({ address }) => address))].join(', ');
-        error = new _errors_js__WEBPACK_IMPORTED_MODULE_2__/* .ProbeError */ .B({ code: 'multiple-addresses', evidence });
+        const distinct = new Set(addresses.map(({ address }) => address));
+        error = new _errors_js__WEBPACK_IMPORTED_MODULE_2__/* .ProbeError */ .B({ code: 'multiple-addresses', addresses: [...distinct] });
     }
     callback(error, addresses);
 });
@@ -3123,7 +3113,7 @@ function isSingleHost(addresses) {
 class ProbeError extends Error {
     failure;
     constructor(failure) {
-        super(failure.evidence);
+        super(failure.code);
         this.failure = failure;
     }
 }
@@ -3144,7 +3134,37 @@ function classifyError(error) {
     if (inner)
         return classifyError(inner);
     const match = PATTERNS.find(([pattern]) => pattern.test(`${code} ${message}`));
-    return { code: match?.[1] ?? 'request-failed', evidence: message };
+    return { code: match?.[1] ?? 'request-failed', error: message };
+}
+
+
+/***/ }),
+
+/***/ 6319:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   GQ: () => (/* binding */ isServerError),
+/* harmony export */   xO: () => (/* binding */ isGatewayError),
+/* harmony export */   xo: () => (/* binding */ classifyStatus)
+/* harmony export */ });
+const isGatewayError = (statusCode) => [502, 503, 504].includes(statusCode);
+const isServerError = (statusCode) => statusCode >= 500;
+function classifyStatus(response) {
+    const { statusCode, location, body } = response;
+    const facts = location ? { location } : { body: `${body}`.trim() };
+    return { code: codeOf(response), statusCode, ...facts };
+}
+function codeOf({ statusCode, location = '', body, mayBeFromProxy, }) {
+    if (mayBeFromProxy)
+        return isGatewayError(statusCode) ? 'proxy-upstream-error' : 'proxy-error';
+    if (/^https:.*\/sqs_health$/.test(location))
+        return 'https-redirect';
+    if (location || statusCode === 401 || statusCode === 403)
+        return 'login-required';
+    if (statusCode === 400 && /https/i.test(`${body}`))
+        return 'expects-https';
+    return isServerError(statusCode) ? 'server-error' : 'unexpected-status';
 }
 
 
@@ -3160,7 +3180,6 @@ __nccwpck_require__.d(__webpack_exports__, {
   F9: () => (/* binding */ connectDirectly),
   cv: () => (/* binding */ exchange),
   Pf: () => (/* binding */ fieldsOf),
-  xO: () => (/* binding */ isGatewayError),
   Xy: () => (/* binding */ parseJsonFields),
   x8: () => (/* binding */ readBody)
 });
@@ -3190,7 +3209,6 @@ var errors = __nccwpck_require__(835);
 
 
 const MAX_BODY_BYTES = 1_024;
-const isGatewayError = (statusCode) => [502, 503, 504].includes(statusCode);
 async function exchange(connection, request, deadline) {
     const headers = { ...request.headers, 'user-agent': 'htfifo-gate' };
     const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,errors/* classifyError */.f)(error) }));
@@ -3368,7 +3386,10 @@ class DecodedURL extends URL {
 var errors = __nccwpck_require__(835);
 // EXTERNAL MODULE: ./src/probe/http.ts + 1 modules
 var http = __nccwpck_require__(3647);
+// EXTERNAL MODULE: ./src/probe/http-status.ts
+var http_status = __nccwpck_require__(6319);
 ;// CONCATENATED MODULE: ./src/probe/proxy.ts
+
 
 
 
@@ -3436,12 +3457,12 @@ function classifyProxyError(error, { signal, timeoutMs }) {
     const failure = (0,errors/* classifyError */.f)(error);
     if (failure.code === 'bad-certificate')
         return failure;
-    const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.evidence ?? '')?.[1]);
-    const isUpstream = failure.code === 'reset' || (0,http/* isGatewayError */.xO)(statusCode);
+    const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.error ?? '')?.[1]);
+    const isUpstream = failure.code === 'reset' || (0,http_status/* isGatewayError */.xO)(statusCode);
     return {
         ...failure,
         code: isUpstream ? 'proxy-upstream-error' : 'proxy-error',
-        ...(statusCode > 0 && { evidence: `HTTP ${statusCode}` }),
+        ...(statusCode > 0 && { statusCode }),
     };
 }
 
@@ -3640,19 +3661,19 @@ const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section}
 
 
 
-const lacksCapability = ({ evidence, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${evidence}`;
+const lacksCapability = ({ capability, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${capability}`;
 const refused = () => 'Connection refused';
 const reset = () => 'Connection closed before a complete response';
 const unresolved = ({ timeout }) => timeout ? `DNS lookup timed out after ${timeout}` : 'Hostname does not resolve';
-const httpStatus = ({ evidence }) => evidence;
-const viaProxy = ({ evidence, timeout }) => timeout
+const httpStatus = ({ error, quote }) => error + quote;
+const viaProxy = ({ error, quote, timeout }) => timeout
     ? `No response through the proxy within ${timeout}`
-    : `The request through the proxy failed with ${evidence}`;
+    : `The request through the proxy failed with ${error}${quote}`;
 const DESCRIPTIONS = {
     'too-old': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
     'too-old-image': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
     'missing-capability': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.missingCapability, lacksCapability],
-    unhealthy: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unhealthy, () => 'Reported a status other than `ok`'],
+    unhealthy: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unhealthy, ({ quote }) => `Reported a status other than \`ok\`${quote}`],
     'down-after-not-ready': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, ({ cause }) => cause],
     refused: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
     'all-refused': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, refused],
@@ -3669,36 +3690,39 @@ const DESCRIPTIONS = {
     ],
     'connect-failed': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
-        ({ evidence, timeout }) => timeout ? `No connection within ${timeout}` : `No connection: ${evidence}`,
+        ({ error, timeout }) => timeout ? `No connection within ${timeout}` : `No connection: ${error}`,
     ],
     'multiple-addresses': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
-        ({ evidence }) => `Hostname resolves to several addresses: ${evidence}`,
+        ({ addresses }) => `Hostname resolves to several addresses: ${addresses}`,
     ],
     'dns-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
     'member-dns-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
     'expects-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'The port does not speak TLS'],
     'not-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'The port does not speak HTTP/1.1'],
-    'bad-certificate': [
-        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
-        ({ evidence }) => `TLS certificate rejected: ${evidence}`,
-    ],
-    'proxy-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ evidence }) => `Proxy error: ${evidence}`],
+    'bad-certificate': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error }) => `TLS certificate rejected: ${error}`],
+    'proxy-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error, quote }) => `Proxy error: ${error}${quote}`],
     'proxy-upstream-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, viaProxy],
-    'request-failed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ evidence }) => `Request failed: ${evidence}`],
+    'request-failed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error }) => `Request failed: ${error}`],
     'expects-https': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
-    'https-redirect': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, ({ evidence }) => `Redirects to ${evidence}`],
+    'https-redirect': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, ({ location }) => `Redirects to ${location}`],
     'login-required': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
     'unexpected-status': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
-    'invalid-body': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse, () => 'HTTP 200, but not JSON with a capability list'],
-    'oversized-body': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse, () => 'HTTP 200, but larger than 1,024 bytes'],
+    'invalid-body': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse,
+        ({ quote }) => `HTTP 200, but not JSON with a capability list${quote}`,
+    ],
+    'oversized-body': [
+        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse,
+        ({ quote }) => `HTTP 200, but larger than 1,024 bytes${quote}`,
+    ],
     'membership-mismatch': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
         ({ members, cause }) => `${cause && `${cause}. `}Reported members: ${members}`,
     ],
     'raft-unavailable': [
         _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
-        ({ evidence, cause }) => `No member list from Raft port ${evidence}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .lowerFirst */ .oZ)(cause)}`,
+        ({ raftPort, cause }) => `No member list from Raft port ${raftPort}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .lowerFirst */ .oZ)(cause)}`,
     ],
 };
 function statusOf({ failure, earlierNotReady }) {
@@ -3710,15 +3734,20 @@ function statusOf({ failure, earlierNotReady }) {
 }
 const detailOf = (node) => node.failure ? describeFailure(node.failure, node) : '';
 function describeFailure(failure, node, shouldQuote = Boolean) {
-    const { code, evidence = '', members = [], cause, timeoutMs, body = '' } = failure;
-    const detail = DESCRIPTIONS[code][1]({
-        evidence: /^(HTTP )?\d+$/.test(evidence) ? evidence : (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(evidence),
-        members: (0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(members, 2),
+    const { code, statusCode, location, body, cause, timeoutMs } = failure;
+    const text = location ?? body ?? '';
+    return DESCRIPTIONS[code][1]({
+        capability: (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(failure.capability ?? ''),
+        error: statusCode ? `HTTP ${statusCode}` : (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(failure.error ?? ''),
+        quote: shouldQuote(text) ? `: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(text)}` : '',
+        location: (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(location ?? ''),
+        addresses: (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(failure.addresses?.join(', ') ?? ''),
+        raftPort: `${failure.raftPort}`,
+        members: (0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(failure.members ?? [], 2),
         cause: cause ? describeFailure(cause, node, shouldQuote) : '',
         timeout: timeoutMs ? (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(timeoutMs) : '',
         isLegacy: node?.health.status === 'legacy',
     });
-    return shouldQuote(body) ? `${detail}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(body)}` : detail;
 }
 
 
@@ -3988,18 +4017,21 @@ function explainQueues(verdict, context) {
     return [...(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$z)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
         if (state === 'partitioned')
             return [];
-        const [{ node, evidence = '', failure }] = queues;
-        const result = failure ? (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .lowerFirst */ .oZ)((0,_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFailure */ .Ic)(failure)) : (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(evidence);
+        const [{ node, failure }] = queues;
         return MESSAGES[state]({
             context,
             rule,
             queues: nameQueues(queues),
             isOne: queues.length === 1,
-            opening: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node ? ` The lookup on ${(0,_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${result}.` : ''}`,
-            evidence,
+            opening: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node && failure ? ` The lookup on ${(0,_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${describeLookupFailure(failure)}.` : ''}`,
+            body: failure?.body ?? '',
             hasMajority: (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(verdict),
         });
     });
+}
+function describeLookupFailure(failure) {
+    const { statusCode, body = '' } = failure;
+    return statusCode ? (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(`HTTP ${statusCode} ${body}`) : (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .lowerFirst */ .oZ)((0,_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFailure */ .Ic)(failure));
 }
 const nameQueues = (queues) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(name)));
 const QUORUM_LOST = 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
@@ -4014,12 +4046,12 @@ const MESSAGES = {
             ? `${opening} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
             : `${opening} elastickv requires authentication. Store a key from its \`--sqsCredentialsFile\` in two secrets, and pass them as ${names}.`;
     },
-    unavailable: ({ context, opening, evidence, hasMajority }) => {
+    unavailable: ({ context, opening, body, hasMajority }) => {
         if (!hasMajority)
             return `${opening} ${QUORUM_LOST}`;
-        if (evidence.includes('leader address not found'))
+        if (body.includes('leader address not found'))
             return `${opening} Without \`--raftSqsMap\`, only the leader can answer, and it didn't. Check that the leader serves SQS and is in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}, then try again.`;
-        return evidence.includes('leader')
+        return body.includes('leader')
             ? `${opening} A leader election may still be under way. Try again in a minute, or set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'wait', '5m')}.`
             : `${opening} Read the log of that node, and of any reverse proxy in front of it.`;
     },
@@ -4233,7 +4265,7 @@ var report_text = __nccwpck_require__(5655);
 
 function describeRequest(request) {
     const { method, url, resolvedAddress, proxy, response, members = [], failure, durationMs, } = request;
-    const error = (failure?.cause ?? failure)?.evidence;
+    const error = (failure?.cause ?? failure)?.error;
     const fields = [
         `${method} ${(0,report_text/* code */.aY)(url, 400)}`,
         resolvedAddress && `address ${resolvedAddress}`,

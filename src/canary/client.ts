@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { SQS } from '@aws-sdk/client-sqs'
 import type { ClusterNode } from '../model.ts'
-import { formatDuration } from '../report/text.ts'
 import { classifyCallError } from './errors.ts'
 import { type CanaryInputs, StepError } from './model.ts'
 
@@ -58,7 +57,7 @@ export function createClient(
           code: 'timeout',
           node,
           call,
-          evidence: formatDuration(callTimeoutMs),
+          timeoutMs: callTimeoutMs,
         })
       })
       return await Promise.race([next(args), timeout])

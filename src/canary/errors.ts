@@ -26,7 +26,7 @@ export function classifyCallError(error: unknown, call: string, node: ClusterNod
     return { code: classifyMessage(call, error.message), node, call, evidence: error.message }
   // With a status, something else answered, such as a load balancer. Without one, the connection failed.
   const status = (error as { $metadata?: { httpStatusCode?: number } }).$metadata?.httpStatusCode
-  const evidence = status ? `HTTP ${status}` : `${classifyError(error).evidence}`
+  const evidence = status ? `HTTP ${status}` : `${classifyError(error).error}`
   return { code: 'request-failed', node, call, evidence }
 }
 

@@ -1,7 +1,7 @@
 import { type Context, runbook } from '../report/context.ts'
 import { nameNode } from '../report/names.ts'
 import { adviseUpgrade, FLAG_CHANGE, suggestTimeout } from '../report/remediations.ts'
-import { code } from '../report/text.ts'
+import { code, formatDuration } from '../report/text.ts'
 import type { CanaryInputs, Failure, FailureCode } from './model.ts'
 
 /** The report context, with the canary's inputs. */
@@ -21,7 +21,7 @@ export function describeFailure(failure: Failure, { queue }: CanaryInputs): stri
     case 'foreign-queue':
       return `${node} has a queue ${code(queue)} that no canary created`
     case 'timeout':
-      return `${node} did not answer ${call} within ${failure.evidence}`
+      return `${node} did not answer ${call} within ${formatDuration(failure.timeoutMs ?? 0)}`
     default:
       return failure.call
         ? `${call} failed${failure.node ? ` on ${node}` : ''}: ${evidence}`

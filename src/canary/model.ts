@@ -33,6 +33,8 @@ export interface Failure {
   call?: string
   /** What was observed, such as elastickv's error message. Untrusted text. */
   evidence?: string
+  /** Set if the call timed out. */
+  timeoutMs?: number
 }
 
 /** Ends the current step. */

@@ -24,8 +24,8 @@ export const lookupAnyHost: net.LookupFunction = (name, options, callback) =>
 export const lookupSingleHost: net.LookupFunction = (name, options, callback) =>
   lookup(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
     if (!error && !isSingleHost(addresses)) {
-      const evidence = [...new Set(addresses.map(({ address }) => address))].join(', ')
-      error = new ProbeError({ code: 'multiple-addresses', evidence })
+      const distinct = new Set(addresses.map(({ address }) => address))
+      error = new ProbeError({ code: 'multiple-addresses', addresses: [...distinct] })
     }
     callback(error, addresses)
   })

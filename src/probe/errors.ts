@@ -6,7 +6,7 @@ export class ProbeError extends Error {
   readonly failure: Failure
 
   constructor(failure: Failure) {
-    super(failure.evidence)
+    super(failure.code)
     this.failure = failure
   }
 }
@@ -30,5 +30,5 @@ export function classifyError(error: unknown): Failure {
   const inner = errors?.[0] ?? cause
   if (inner) return classifyError(inner)
   const match = PATTERNS.find(([pattern]) => pattern.test(`${code} ${message}`))
-  return { code: match?.[1] ?? 'request-failed', evidence: message }
+  return { code: match?.[1] ?? 'request-failed', error: message }
 }

@@ -1,13 +1,6 @@
-import type { NodeFailureCode } from '../failure-kinds.ts'
 import type { ClusterNode, Failure, Health, HealthStatus } from '../model.ts'
-import {
-  type Exchange,
-  type HttpRequest,
-  type HttpResponse,
-  isGatewayError,
-  MAX_BODY_BYTES,
-  parseJsonFields,
-} from './http.ts'
+import { type Exchange, type HttpRequest, MAX_BODY_BYTES, parseJsonFields } from './http.ts'
+import { classifyStatus } from './http-status.ts'
 
 /** The health probe. Without its `Accept` header, a new elastickv answers like an old one. */
 export const createHealthRequest = (node: ClusterNode): HttpRequest => ({
@@ -24,7 +17,7 @@ export function parseHealth({ response, failure }: Exchange, capability: string)
   const body = `${response.body}`.trim()
   const lacksCapability: Failure = {
     code: capability === 'htfifo' ? 'too-old' : 'missing-capability',
-    evidence: capability,
+    capability,
   }
   if (body === 'ok') return failed('legacy', lacksCapability)
 
@@ -39,28 +32,6 @@ export function parseHealth({ response, failure }: Exchange, capability: string)
   if (!capabilities.includes(capability))
     return failed('missing-capability', lacksCapability, capabilities)
   return { status: 'advertises', capabilities }
-}
-
-/** elastickv always answers 200, so any other status is a clue to what answered instead. */
-function classifyStatus({
-  statusCode,
-  location = '',
-  body,
-  mayBeFromProxy,
-}: HttpResponse): Failure {
-  const withCode = (code: NodeFailureCode): Failure => ({
-    code,
-    evidence: `HTTP ${statusCode}`,
-    body: location || `${body}`.trim(),
-  })
-  if (mayBeFromProxy)
-    return withCode(isGatewayError(statusCode) ? 'proxy-upstream-error' : 'proxy-error')
-  if (/^https:.*\/sqs_health$/.test(location)) return { code: 'https-redirect', evidence: location }
-  // Any other redirect usually leads to a login page.
-  if (location || statusCode === 401 || statusCode === 403) return withCode('login-required')
-  // nginx and Go answer like this when an HTTPS port receives plain HTTP.
-  if (statusCode === 400 && /https/i.test(`${body}`)) return { code: 'expects-https' }
-  return withCode(statusCode >= 500 ? 'server-error' : 'unexpected-status')
 }
 
 const isStringArray = (value: unknown): value is string[] =>

@@ -51,9 +51,6 @@ export interface Network {
 /** Every response that the gate needs from elastickv is far smaller. */
 export const MAX_BODY_BYTES = 1_024
 
-/** The statuses with which a proxy reports that it could not reach the node. */
-export const isGatewayError = (statusCode: number): boolean => [502, 503, 504].includes(statusCode)
-
 /** A finished request, with either a response or a failure. */
 export type Exchange = RequestTrace &
   ({ response: HttpResponse; failure?: never } | { response?: never; failure: Failure })

@@ -8,9 +8,9 @@ import {
   type Connection,
   connectDirectly,
   type HttpRequest,
-  isGatewayError,
   readBody,
 } from './http.ts'
+import { isGatewayError } from './http-status.ts'
 
 /** Returns a transport that follows the runner's proxy rules: `http_proxy`, `https_proxy` and `no_proxy`. */
 export async function loadTransport(): Promise<Connect> {
@@ -81,11 +81,11 @@ function classifyProxyError(error: unknown, { signal, timeoutMs }: Deadline): Fa
   if (failure.code === 'bad-certificate') return failure
 
   // undici reports the status of a failed CONNECT only in its message.
-  const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.evidence ?? '')?.[1])
+  const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.error ?? '')?.[1])
   const isUpstream = failure.code === 'reset' || isGatewayError(statusCode)
   return {
     ...failure,
     code: isUpstream ? 'proxy-upstream-error' : 'proxy-error',
-    ...(statusCode > 0 && { evidence: `HTTP ${statusCode}` }),
+    ...(statusCode > 0 && { statusCode }),
   }
 }

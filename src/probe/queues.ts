@@ -8,6 +8,7 @@ import {
   type Network,
   parseJsonFields,
 } from './http.ts'
+import { classifyStatus, isServerError } from './http-status.ts'
 import { sign } from './signing.ts'
 
 const CONNECTIONS_PER_NODE = 4
@@ -77,12 +78,14 @@ export function parseLookup({ response, failure }: Exchange): Omit<Queue, 'name'
   }
   if (message === 'queue does not exist') return { state: 'missing' }
 
-  const text = typeof message === 'string' ? message : `${body}`.trim()
-  const withEvidence = (state: QueueState) => ({
-    state,
-    evidence: `HTTP ${statusCode} ${text}`.trim(),
-  })
+  const error = {
+    ...classifyStatus(response),
+    ...(typeof message === 'string' && { body: message }),
+  }
   if (statusCode === 403 && typeof type === 'string' && AUTH_ERROR.test(type))
-    return withEvidence('unauthorized')
-  return withEvidence(statusCode >= 500 ? 'unavailable' : 'unexpected-response')
+    return { state: 'unauthorized', failure: error }
+  return {
+    state: isServerError(statusCode) ? 'unavailable' : 'unexpected-response',
+    failure: error,
+  }
 }

@@ -64,7 +64,7 @@ export async function queryMembers(
       : classifyError(error)
     return finish({
       members: [],
-      failure: { code: 'raft-unavailable', evidence: `${port}`, cause },
+      failure: { code: 'raft-unavailable', raftPort: port, cause },
     })
   } finally {
     clearTimeout(timer)

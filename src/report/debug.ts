@@ -15,7 +15,7 @@ export function describeRequest(request: RequestTrace): string {
     failure,
     durationMs,
   } = request
-  const error = (failure?.cause ?? failure)?.evidence
+  const error = (failure?.cause ?? failure)?.error
   const fields = [
     `${method} ${code(url, 400)}`,
     resolvedAddress && `address ${resolvedAddress}`,

@@ -4,9 +4,16 @@ import { nameMembers } from './names.ts'
 import { nowDown, STATUS, type Status } from './statuses.ts'
 import { formatDuration, lowerFirst, untrusted } from './text.ts'
 
-/** A failure's fields, formatted as inert Markdown. */
+/** A failure's facts, formatted as inert Markdown. */
 interface MessageParameters {
-  evidence: string
+  capability: string
+  /** What came instead of a health response: an HTTP status, or else an error. */
+  error: string
+  /** What the response said, after a colon. Empty if it said nothing worth quoting. */
+  quote: string
+  location: string
+  addresses: string
+  raftPort: string
   members: string
   cause: string
   /** Empty unless the failure is a timeout. */
@@ -16,24 +23,27 @@ interface MessageParameters {
 
 type Description = [Status, (parameters: MessageParameters) => string]
 
-const lacksCapability = ({ evidence, isLegacy }: MessageParameters) =>
-  isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${evidence}`
+const lacksCapability = ({ capability, isLegacy }: MessageParameters) =>
+  isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${capability}`
 const refused = () => 'Connection refused'
 const reset = () => 'Connection closed before a complete response'
 const unresolved = ({ timeout }: MessageParameters) =>
   timeout ? `DNS lookup timed out after ${timeout}` : 'Hostname does not resolve'
-const httpStatus = ({ evidence }: MessageParameters) => evidence
-const viaProxy = ({ evidence, timeout }: MessageParameters) =>
+const httpStatus = ({ error, quote }: MessageParameters) => error + quote
+const viaProxy = ({ error, quote, timeout }: MessageParameters) =>
   timeout
     ? `No response through the proxy within ${timeout}`
-    : `The request through the proxy failed with ${evidence}`
+    : `The request through the proxy failed with ${error}${quote}`
 
-/** The Status and Detail columns for each failure. The detail states only what was observed. */
+/**
+ * The Status and Detail columns for each failure. The detail states only what was observed. The
+ * remediations have their own table: one record per code was longer, and harder to read.
+ */
 const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   'too-old': [STATUS.tooOld, lacksCapability],
   'too-old-image': [STATUS.tooOld, lacksCapability],
   'missing-capability': [STATUS.missingCapability, lacksCapability],
-  unhealthy: [STATUS.unhealthy, () => 'Reported a status other than `ok`'],
+  unhealthy: [STATUS.unhealthy, ({ quote }) => `Reported a status other than \`ok\`${quote}`],
   'down-after-not-ready': [STATUS.down, ({ cause }) => cause],
 
   refused: [STATUS.down, refused],
@@ -51,31 +61,34 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   ],
   'connect-failed': [
     STATUS.notResponding,
-    ({ evidence, timeout }) =>
-      timeout ? `No connection within ${timeout}` : `No connection: ${evidence}`,
+    ({ error, timeout }) =>
+      timeout ? `No connection within ${timeout}` : `No connection: ${error}`,
   ],
 
   'multiple-addresses': [
     STATUS.unreachable,
-    ({ evidence }) => `Hostname resolves to several addresses: ${evidence}`,
+    ({ addresses }) => `Hostname resolves to several addresses: ${addresses}`,
   ],
   'dns-error': [STATUS.unreachable, unresolved],
   'member-dns-error': [STATUS.unreachable, unresolved],
   'expects-http': [STATUS.protocolError, () => 'The port does not speak TLS'],
   'not-http': [STATUS.protocolError, () => 'The port does not speak HTTP/1.1'],
-  'bad-certificate': [
-    STATUS.unreachable,
-    ({ evidence }) => `TLS certificate rejected: ${evidence}`,
-  ],
-  'proxy-error': [STATUS.unreachable, ({ evidence }) => `Proxy error: ${evidence}`],
+  'bad-certificate': [STATUS.unreachable, ({ error }) => `TLS certificate rejected: ${error}`],
+  'proxy-error': [STATUS.unreachable, ({ error, quote }) => `Proxy error: ${error}${quote}`],
   'proxy-upstream-error': [STATUS.unreachable, viaProxy],
-  'request-failed': [STATUS.unreachable, ({ evidence }) => `Request failed: ${evidence}`],
+  'request-failed': [STATUS.unreachable, ({ error }) => `Request failed: ${error}`],
   'expects-https': [STATUS.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
-  'https-redirect': [STATUS.httpError, ({ evidence }) => `Redirects to ${evidence}`],
+  'https-redirect': [STATUS.httpError, ({ location }) => `Redirects to ${location}`],
   'login-required': [STATUS.httpError, httpStatus],
   'unexpected-status': [STATUS.httpError, httpStatus],
-  'invalid-body': [STATUS.invalidResponse, () => 'HTTP 200, but not JSON with a capability list'],
-  'oversized-body': [STATUS.invalidResponse, () => 'HTTP 200, but larger than 1,024 bytes'],
+  'invalid-body': [
+    STATUS.invalidResponse,
+    ({ quote }) => `HTTP 200, but not JSON with a capability list${quote}`,
+  ],
+  'oversized-body': [
+    STATUS.invalidResponse,
+    ({ quote }) => `HTTP 200, but larger than 1,024 bytes${quote}`,
+  ],
 
   'membership-mismatch': [
     STATUS.membershipError,
@@ -83,7 +96,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   ],
   'raft-unavailable': [
     STATUS.membershipError,
-    ({ evidence, cause }) => `No member list from Raft port ${evidence}: ${lowerFirst(cause)}`,
+    ({ raftPort, cause }) => `No member list from Raft port ${raftPort}: ${lowerFirst(cause)}`,
   ],
 }
 
@@ -105,13 +118,18 @@ export function describeFailure(
   node?: ProbeResult,
   shouldQuote: (body: string) => boolean = Boolean,
 ): string {
-  const { code, evidence = '', members = [], cause, timeoutMs, body = '' } = failure
-  const detail = DESCRIPTIONS[code][1]({
-    evidence: /^(HTTP )?\d+$/.test(evidence) ? evidence : untrusted(evidence),
-    members: nameMembers(members, 2),
+  const { code, statusCode, location, body, cause, timeoutMs } = failure
+  const text = location ?? body ?? ''
+  return DESCRIPTIONS[code][1]({
+    capability: untrusted(failure.capability ?? ''),
+    error: statusCode ? `HTTP ${statusCode}` : untrusted(failure.error ?? ''),
+    quote: shouldQuote(text) ? `: ${untrusted(text)}` : '',
+    location: untrusted(location ?? ''),
+    addresses: untrusted(failure.addresses?.join(', ') ?? ''),
+    raftPort: `${failure.raftPort}`,
+    members: nameMembers(failure.members ?? [], 2),
     cause: cause ? describeFailure(cause, node, shouldQuote) : '',
     timeout: timeoutMs ? formatDuration(timeoutMs) : '',
     isLegacy: node?.health.status === 'legacy',
   })
-  return shouldQuote(body) ? `${detail}: ${untrusted(body)}` : detail
 }

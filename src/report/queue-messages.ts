@@ -1,4 +1,4 @@
-import type { Queue, QueueState, Verdict } from '../model.ts'
+import type { Failure, Queue, QueueState, Verdict } from '../model.ts'
 import { hasMajority } from '../policy/queues.ts'
 import { type Context, input } from './context.ts'
 import { describeFailure } from './failures.ts'
@@ -15,18 +15,22 @@ export function explainQueues(verdict: Verdict, context: Context): string[] {
   const rule = `The gate tolerates a node that is down only if everything in ${input(context, 'queues')} already exists as a partitioned queue.`
   return [...groupBy(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
     if (state === 'partitioned') return []
-    const [{ node, evidence = '', failure }] = queues
-    const result = failure ? lowerFirst(describeFailure(failure)) : untrusted(evidence)
+    const [{ node, failure }] = queues
     return MESSAGES[state]({
       context,
       rule,
       queues: nameQueues(queues),
       isOne: queues.length === 1,
-      opening: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node ? ` The lookup on ${nameNode(node)} failed: ${result}.` : ''}`,
-      evidence,
+      opening: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node && failure ? ` The lookup on ${nameNode(node)} failed: ${describeLookupFailure(failure)}.` : ''}`,
+      body: failure?.body ?? '',
       hasMajority: hasMajority(verdict),
     })
   })
+}
+
+function describeLookupFailure(failure: Failure): string {
+  const { statusCode, body = '' } = failure
+  return statusCode ? untrusted(`HTTP ${statusCode} ${body}`) : lowerFirst(describeFailure(failure))
 }
 
 const nameQueues = (queues: Queue[]) => joinItems(queues.map(({ name }) => code(name)))
@@ -39,7 +43,8 @@ interface MessageParameters {
   isOne: boolean
   /** The opening for a lookup without a definite answer. */
   opening: string
-  evidence: string
+  /** The error message in the response. */
+  body: string
   hasMajority: boolean
 }
 
@@ -62,11 +67,11 @@ const MESSAGES: Record<
       ? `${opening} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${input(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
       : `${opening} elastickv requires authentication. Store a key from its \`--sqsCredentialsFile\` in two secrets, and pass them as ${names}.`
   },
-  unavailable: ({ context, opening, evidence, hasMajority }) => {
+  unavailable: ({ context, opening, body, hasMajority }) => {
     if (!hasMajority) return `${opening} ${QUORUM_LOST}`
-    if (evidence.includes('leader address not found'))
+    if (body.includes('leader address not found'))
       return `${opening} Without \`--raftSqsMap\`, only the leader can answer, and it didn't. Check that the leader serves SQS and is in ${input(context, 'peers')}, then try again.`
-    return evidence.includes('leader')
+    return body.includes('leader')
       ? `${opening} A leader election may still be under way. Try again in a minute, or set ${input(context, 'wait', '5m')}.`
       : `${opening} Read the log of that node, and of any reverse proxy in front of it.`
   },

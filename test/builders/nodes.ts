@@ -6,7 +6,7 @@ import { decide, evaluate } from '../../src/policy/verdict.ts'
 export function listed(address, { members = [], ...changes } = {}) {
   const url = new URL(address.includes('//') ? address : `http://${address}`)
   if (!address.includes(':')) url.port = '9324'
-  const failure = { code: 'raft-unavailable', evidence: '50051', cause: { code: 'refused' } }
+  const failure = { code: 'raft-unavailable', raftPort: 50_051, cause: { code: 'refused' } }
   return {
     name: '',
     url,
@@ -30,10 +30,10 @@ export const failing = (status, code, details = {}) => ({
 
 export const DOWN = failing('unreachable', 'refused')
 export const TIMED_OUT = failing('timeout', 'response-timeout', { timeoutMs: 3_000 })
-export const OLD = failing('legacy', 'too-old', { evidence: 'htfifo' })
-export const NO_CAPABILITY = failing('missing-capability', 'too-old', { evidence: 'htfifo' })
+export const OLD = failing('legacy', 'too-old', { capability: 'htfifo' })
+export const NO_CAPABILITY = failing('missing-capability', 'too-old', { capability: 'htfifo' })
 export const UNHEALTHY = failing('unhealthy', 'unhealthy', { body: 'starting' })
-export const BAD_GATEWAY = failing('http-error', 'server-error', { evidence: 'HTTP 502' })
+export const BAD_GATEWAY = failing('http-error', 'server-error', { statusCode: 502 })
 export const OTHER_SERVICE = failing('malformed', 'invalid-body', { body: '<html>' })
 
 /** Members n1, n2 and so on at these hosts. `n3@kv1` sets the ID explicitly. */

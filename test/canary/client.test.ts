@@ -24,7 +24,7 @@ test('a call times out and disconnects even if the response keeps trickling in',
   }
   const connect = await serve(trickle, { timeout: '1s' })
   await connect().listQueues() // The first call is slower, because it loads parts of the SDK.
-  const failure = { code: 'timeout', call: 'ListQueues', evidence: '1s' }
+  const failure = { code: 'timeout', call: 'ListQueues', timeoutMs: 1_000 }
   await expect(connect().listQueues()).rejects.toMatchObject({ failure })
   await disconnected
 })

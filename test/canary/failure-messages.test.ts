@@ -35,7 +35,7 @@ const ERRORS = [
 const DETECTED = [
   ['wrong-messages', '', 'sent A1,A2,A3,B1,B2,B3, received A1,A2,A2,B1'],
   ['foreign-queue'],
-  ['timeout', 'GetQueueAttributes', '3s'],
+  ['timeout', 'GetQueueAttributes'],
   ['request-failed', 'SendMessage', 'connect ECONNREFUSED 10.0.0.1:9324'],
   ['canceled'],
 ]
@@ -48,7 +48,10 @@ test('every message, on one page', async () => {
   const explain = (code, values) => {
     const [, call, evidence] = [...ERRORS, ...DETECTED].find(([other]) => other === code)
     const inputs = readCanaryInputs(readerOf({ peers: 'kv01', ...values }))
-    const observed = describeFailure({ code, call, evidence, node: listed('kv01') }, inputs)
+    const observed = describeFailure(
+      { code, call, evidence, timeoutMs: 3_000, node: listed('kv01') },
+      inputs,
+    )
     return `### ${code}\n\n${observed}. ${REMEDIATIONS[code](contextOf({}, { inputs }))}\n`
   }
   const page = [

@@ -7,7 +7,7 @@ import { listed, verdictOf } from '../builders/nodes.ts'
 test('the first failure gets the advice, and a queue that may remain is named', () => {
   const node = listed('kv01')
   const steps = [
-    { name: 'create', failure: { code: 'timeout', node, call: 'CreateQueue', evidence: '6s' } },
+    { name: 'create', failure: { code: 'timeout', node, call: 'CreateQueue', timeoutMs: 6_000 } },
     { name: 'delete', failure: { code: 'other', node, call: 'DeleteQueue', evidence: 'no' } },
   ]
   const context = contextOf({}, { inputs: readCanaryInputs(readerOf({ peers: 'kv01' })) })

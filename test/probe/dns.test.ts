@@ -57,7 +57,7 @@ test('a name shared by several nodes fails, and hides none of them', async () =>
   expect(statusesOf(verdict)).toEqual(['all unreachable', 'n1 advertises', 'n2 advertises'])
   expect(verdict.nodes[0].failure).toEqual({
     code: 'multiple-addresses',
-    evidence: '127.0.0.2, 127.0.0.3',
+    addresses: ['127.0.0.2', '127.0.0.3'],
   })
 })
 

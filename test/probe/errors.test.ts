@@ -14,5 +14,5 @@ test.each([
 ])('%s is %s, even when wrapped', (errorCode, code) => {
   const error = Object.assign(new Error('details'), { code: errorCode })
   for (const thrown of [error, new AggregateError([error]), new Error('failed', { cause: error })])
-    expect(classifyError(thrown)).toEqual({ code, evidence: 'details' })
+    expect(classifyError(thrown)).toEqual({ code, error: 'details' })
 })

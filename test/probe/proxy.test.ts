@@ -30,7 +30,7 @@ const pollThroughProxy = async (values) => poll(values, { connect: await loadTra
 async function probe(peers, timeout = '1m') {
   const { nodes } = await pollThroughProxy({ peers, timeout })
   return nodes.map(({ health, failure }) =>
-    [health.status, failure?.code, failure?.evidence].filter(Boolean).join(' '),
+    [health.status, failure?.code, failure?.statusCode ?? failure?.error].filter(Boolean).join(' '),
   )
 }
 
@@ -48,7 +48,7 @@ test('nodes are probed through the proxy, unless no_proxy exempts them', async (
   expect(await probe(`0.0.0.0:1, 0.0.0.0:2, 127.0.0.2:${port}`)).toEqual([
     'advertises',
     expect.stringMatching(/^unreachable refused/),
-    'legacy too-old htfifo',
+    'legacy too-old',
   ])
 })
 
@@ -56,13 +56,13 @@ test.each([
   [
     'redirects to a login page',
     (_, response) => response.writeHead(302, { location: '/login' }).end(),
-    'http-error proxy-error HTTP 302',
+    'http-error proxy-error 302',
   ],
   ['serves its own page', (_, response) => response.end('Please log in'), 'malformed invalid-body'],
   [
     'returns 503 for every node',
     (_, response) => response.writeHead(503).end(),
-    'http-error proxy-upstream-error HTTP 503',
+    'http-error proxy-upstream-error 503',
   ],
 ])('a proxy that %s', async (_, listener, result) => {
   await useProxy(listener)
@@ -110,7 +110,7 @@ test.each([
   ['http://127.0.0.1:1', 'connect ECONNREFUSED 127.0.0.1:1'],
   ['socks5://127.0.0.1:1', 'socks5:// is not supported, only http:// and https://'],
   ['me:secret@[', 'Invalid URL'],
-])('the proxy %s is unusable', async (proxy, evidence) => {
+])('the proxy %s is unusable', async (proxy, error) => {
   vi.stubEnv('http_proxy', proxy)
-  expect(await probe('0.0.0.0')).toEqual([`unreachable proxy-error ${evidence}`])
+  expect(await probe('0.0.0.0')).toEqual([`unreachable proxy-error ${error}`])
 })

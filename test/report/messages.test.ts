@@ -16,22 +16,22 @@ const DETAILS = {
   'not-a-member': { members, cause },
   'response-timeout': { timeoutMs: 3_000 },
   'connect-failed': { timeoutMs: 3_000 },
-  'server-error': { evidence: 'HTTP 503', body: 'no healthy upstream' },
-  'down-behind-proxy': { evidence: 'HTTP 503' },
-  'too-old': { evidence: 'htfifo' },
-  'too-old-image': { evidence: 'htfifo' },
-  'multiple-addresses': { evidence: '10.0.0.1, 10.0.0.2' },
-  'https-redirect': { evidence: 'https://kv03/sqs_health' },
-  'bad-certificate': { evidence: 'self-signed certificate' },
-  'proxy-error': { evidence: 'connect ECONNREFUSED 10.0.0.9:3128' },
+  'server-error': { statusCode: 503, body: 'no healthy upstream' },
+  'down-behind-proxy': { statusCode: 503 },
+  'too-old': { capability: 'htfifo' },
+  'too-old-image': { capability: 'htfifo' },
+  'multiple-addresses': { addresses: ['10.0.0.1', '10.0.0.2'] },
+  'https-redirect': { location: 'https://kv03/sqs_health' },
+  'bad-certificate': { error: 'self-signed certificate' },
+  'proxy-error': { error: 'connect ECONNREFUSED 10.0.0.9:3128' },
   'proxy-upstream-error': { timeoutMs: 3_000 },
-  'login-required': { evidence: 'HTTP 401', body: 'login required' },
-  'unexpected-status': { evidence: 'HTTP 404', body: 'not found' },
+  'login-required': { statusCode: 401, body: 'login required' },
+  'unexpected-status': { statusCode: 404, body: 'not found' },
   'invalid-body': { body: '{"status":"ok","capabil' },
   'oversized-body': { body: '<!doctype html>' },
-  'request-failed': { evidence: 'too many open files' },
-  'missing-capability': { evidence: 'next' },
-  'raft-unavailable': { evidence: '50051', cause },
+  'request-failed': { error: 'too many open files' },
+  'missing-capability': { capability: 'next' },
+  'raft-unavailable': { raftPort: 50_051, cause },
 }
 
 const nodeWith = (address, code) => ({
@@ -60,9 +60,11 @@ const LOOKUPS = [
 ]
 
 /** The advice about one queue, which follows that about the node that is down. */
-function adviceOnQueue(queue, nodes, values) {
-  const failure =
-    queue.state === 'no-response' ? { code: 'response-timeout', timeoutMs: 3_000 } : undefined
+function adviceOnQueue({ response, ...queue }, nodes, values) {
+  const [, status, body] = /^HTTP (\d+) (.*)/.exec(response) ?? []
+  const failure = status
+    ? { statusCode: Number(status), body }
+    : { code: 'response-timeout', timeoutMs: 3_000 }
   const verdict = verdictOf(nodes, {
     queues: [{ name: 'orders.fifo', node: nodes[0], failure, ...queue }],
   })
@@ -80,13 +82,13 @@ test('every message, on one page', async () => {
       code,
       adviceOn({ clusterFailure: { code, members } }),
     ]),
-    ...LOOKUPS.map(([state, evidence, values]) => [
+    ...LOOKUPS.map(([state, response, values]) => [
       `queue: ${state}`,
-      adviceOnQueue({ state, evidence }, oneDown, values),
+      adviceOnQueue({ state, response }, oneDown, values),
     ]),
     [
       'queue: no quorum',
-      adviceOnQueue({ state: 'unavailable', evidence: LOOKUPS[4][1] }, oneDown.slice(1)),
+      adviceOnQueue({ state: 'unavailable', response: LOOKUPS[4][1] }, oneDown.slice(1)),
     ],
     [
       'queue: not-queried',
@@ -108,7 +110,7 @@ test('nodes with the same failure share an item, and outages come before upgrade
 
 test('each node is named with its own evidence', () => {
   const nodes = [502, 503].map((n) =>
-    listed(`kv${n}`, failing('http-error', 'server-error', { evidence: `HTTP ${n}` })),
+    listed(`kv${n}`, failing('http-error', 'server-error', { statusCode: n })),
   )
   expect(advise(verdictOf(nodes), contextOf())[0]).toMatch(/kv502.*HTTP 502.*kv503.*HTTP 503/)
 })

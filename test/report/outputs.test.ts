@@ -21,7 +21,7 @@ test('`report` contains nothing that a shell acts on', () => {
 })
 
 test('`detail` is empty for ready nodes, and quotes a body only if it survives intact', () => {
-  const busy = failing('http-error', 'server-error', { evidence: 'HTTP 503', body: 'try later' })
+  const busy = failing('http-error', 'server-error', { statusCode: 503, body: 'try later' })
   const details = reportOf([listed('kv01'), listed('kv02', TRUNCATED), listed('kv03', busy)]).map(
     ({ detail }) => detail,
   )

@@ -14,7 +14,7 @@ import { summaryOf } from '../helpers/summary.ts'
 const members = membersAt('kv01', 'kv02')
 const many = (length, changesOf) =>
   Array.from({ length }, (_, n) => listed(`kv${n + 1}`, changesOf(n + 1)))
-const lacksNext = failing('missing-capability', 'missing-capability', { evidence: 'next' })
+const lacksNext = failing('missing-capability', 'missing-capability', { capability: 'next' })
 const queues = [{ name: 'orders.fifo', state: 'partitioned' }]
 
 test('the summary of each kind of result, on one page', async () => {
