@@ -224,3 +224,12 @@ export interface RequestTrace {
   failure?: Failure | undefined
   durationMs: number
 }
+
+/** What messages need to know about the run. */
+export interface Context {
+  inputs: Inputs
+  isCli: boolean
+  runbookUrl: string
+  /** The runner's `no_proxy` entries. */
+  noProxy: string[]
+}

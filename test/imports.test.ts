@@ -12,10 +12,11 @@ const ALLOWED: Record<string, string[]> = {
   policy: [],
   inputs: ['packages'],
   probe: ['packages'],
-  report: ['policy', 'packages'],
+  report: ['policy'], // No packages, and so no I/O.
+  output: ['report', 'packages'],
   'poll.ts': ['policy', 'probe', 'packages'],
-  'gate.ts': ['inputs', 'probe', 'poll.ts', 'report', 'packages'],
-  canary: ['inputs', 'probe', 'poll.ts', 'report', 'packages'],
+  'gate.ts': ['inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],
+  canary: ['inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],
 }
 
 const partOf = (path: string) => relative('src', path).replace(/\/.*/, '')

@@ -557,15 +557,15 @@ const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 
 __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
 /* harmony import */ var _inputs_action_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4371);
+/* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(5722);
 /* harmony import */ var _inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5443);
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(182);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(844);
-/* harmony import */ var _probe_proxy_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(510);
-/* harmony import */ var _report_context_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(301);
-/* harmony import */ var _report_outputs_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(5468);
-/* harmony import */ var _report_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8991);
-/* harmony import */ var _report_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(8850);
-/* harmony import */ var _report_reporter_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(3759);
+/* harmony import */ var _output_json_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7711);
+/* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(6262);
+/* harmony import */ var _output_publisher_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(1317);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(844);
+/* harmony import */ var _probe_proxy_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(510);
+/* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(4937);
 
 
 
@@ -581,29 +581,29 @@ const args = process.argv.slice(2);
 const isCli = args.length > 0 || process.env.INPUT_PEERS === undefined;
 const cli = isCli ? (await Promise.all(/* import() */[__nccwpck_require__.e(179), __nccwpck_require__.e(811)]).then(__nccwpck_require__.bind(__nccwpck_require__, 2811))).parseCommandLine(args) : undefined;
 const invocation = cli ?? (0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .invokedAsAction */ .p)();
-const reporter = new _report_reporter_js__WEBPACK_IMPORTED_MODULE_8__/* .Reporter */ .a(invocation);
+const publisher = new _output_publisher_js__WEBPACK_IMPORTED_MODULE_5__/* .Publisher */ .v(invocation);
 process.once('uncaughtException', (error) => {
-    const report = reporter.publishError(error);
+    const report = publisher.publishError(error);
     if (invocation.isJson)
-        console.log((0,_report_outputs_js__WEBPACK_IMPORTED_MODULE_5__/* .toJsonDocument */ .d)(report));
+        console.log((0,_output_json_js__WEBPACK_IMPORTED_MODULE_3__/* .toJsonDocument */ .d)(report));
     process.exit(isCli && error instanceof _model_js__WEBPACK_IMPORTED_MODULE_2__/* .InputError */ .dz ? 2 : 1);
 });
-reporter.maskInput('secret-access-key');
-reporter.setOutput('all-advertise', false);
-reporter.setOutput('report', '[]');
+publisher.maskInput('secret-access-key');
+publisher.setOutput('all-advertise', false);
+publisher.setOutput('report', '[]');
 const inputs = cli ? cli.readInputs() : (0,_inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__/* .readInputs */ .Ko)((0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .createActionReader */ .Q)());
-reporter.warn(inputs.warnings);
-const context = (0,_report_context_js__WEBPACK_IMPORTED_MODULE_9__/* .readContext */ .yI)(inputs, invocation);
-const network = { connect: await (0,_probe_proxy_js__WEBPACK_IMPORTED_MODULE_4__/* .loadTransport */ .s)(), trace: reporter.trace };
-const progress = (0,_report_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .trackProgress */ .Z)(context, reporter.log);
-const verdict = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_3__/* .pollCluster */ .C)(inputs, network, progress.onPoll);
-const report = (0,_report_report_js__WEBPACK_IMPORTED_MODULE_7__/* .describeVerdict */ .XZ)(verdict, context, progress.timeline());
-reporter.setOutput('report', (0,_report_outputs_js__WEBPACK_IMPORTED_MODULE_5__/* .toReportOutput */ .B)(verdict));
-reporter.publish(report);
+publisher.warn(inputs.warnings);
+const context = (0,_inputs_context_js__WEBPACK_IMPORTED_MODULE_9__/* .readContext */ .y)(inputs, invocation);
+const network = { connect: await (0,_probe_proxy_js__WEBPACK_IMPORTED_MODULE_7__/* .loadTransport */ .s)(), trace: publisher.trace };
+const progress = (0,_output_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .trackProgress */ .Z)(context, publisher.log);
+const verdict = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_6__/* .pollCluster */ .C)(inputs, network, progress.onPoll);
+const report = (0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_8__/* .describeVerdict */ .X)(verdict, context, progress.timeline());
+publisher.setOutput('report', (0,_output_json_js__WEBPACK_IMPORTED_MODULE_3__/* .toReportOutput */ .B)(verdict));
+publisher.publish(report);
 if (invocation.isJson)
-    console.log((0,_report_outputs_js__WEBPACK_IMPORTED_MODULE_5__/* .toJsonDocument */ .d)(report, verdict, inputs));
+    console.log((0,_output_json_js__WEBPACK_IMPORTED_MODULE_3__/* .toJsonDocument */ .d)(report, verdict, inputs));
 if (verdict.outcome === 'passed')
-    reporter.setOutput('all-advertise', true);
+    publisher.setOutput('all-advertise', true);
 if (verdict.outcome !== 'failed')
     process.exitCode = 0;
 
@@ -629,6 +629,24 @@ const invokedAsAction = () => ({
     isJson: false,
     isVerbose: (0,_actions_core__WEBPACK_IMPORTED_MODULE_1__/* .isDebug */ ._o)(),
 });
+
+
+/***/ }),
+
+/***/ 5722:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   y: () => (/* binding */ readContext)
+/* harmony export */ });
+function readContext(inputs, { isCli }) {
+    const { GITHUB_SERVER_URL, GITHUB_ACTION_REPOSITORY, no_proxy, NO_PROXY } = process.env;
+    const repository = GITHUB_ACTION_REPOSITORY
+        ? `${GITHUB_SERVER_URL}/${GITHUB_ACTION_REPOSITORY}`
+        : 'https://github.com/your-org/htfifo-gate';
+    const noProxy = (no_proxy || NO_PROXY || '').split(',').filter(Boolean);
+    return { inputs, isCli, runbookUrl: `${repository}/blob/v1/RUNBOOK.md`, noProxy };
+}
 
 
 /***/ }),
@@ -1002,6 +1020,410 @@ class InputError extends Error {
     }
 }
 const isReady = ({ health }) => health.status === 'advertises';
+
+
+/***/ }),
+
+/***/ 7711:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   B: () => (/* binding */ toReportOutput),
+/* harmony export */   d: () => (/* binding */ toJsonDocument)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7737);
+/* harmony import */ var _report_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9879);
+/* harmony import */ var _report_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(2087);
+
+
+
+
+function toReportOutput(verdict) {
+    const nodes = listNodes(verdict, (body) => /^[\w\s.,:/-]+$/.test(body));
+    return JSON.stringify(nodes, (_key, value) => typeof value === 'string' ? value.replace(/[^\w.,:/=@+[\]-]+/g, ' ').trim() : value);
+}
+function toJsonDocument(report, verdict, inputs) {
+    const states = new Map(verdict?.queues.map(({ name, state }) => [name, state]));
+    const document = {
+        outcome: verdict?.outcome ?? 'failed',
+        message: (0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(report.headline),
+        nodes: verdict ? listNodes(verdict) : [],
+        queues: inputs?.queues.map((name) => ({ name, state: states.get(name) ?? 'not-queried' })) ?? [],
+        advice: [report.note, report.warning, ...report.advice].flatMap((text) => text ? (0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(text) : []),
+    };
+    return JSON.stringify(document, null, 2).replace(/#(?=#)|[^\n\P{C}]|[\u2028\u2029]/gu, (match) => match.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`));
+}
+function listNodes({ nodes, clusterFailure }, shouldQuote) {
+    const sharedFailure = nodes.every(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_) ? clusterFailure : undefined;
+    const clusterDetail = sharedFailure ? (0,_report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .describeClusterFailure */ .mY)(sharedFailure, 3) : '';
+    return nodes.map((node) => {
+        const { name, raftId, url, health, failure, latencyMs } = node;
+        const detail = failure ? (0,_report_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFailure */ .Ic)(failure, node, shouldQuote) : clusterDetail;
+        return {
+            name: name || raftId?.slice(0, 300) || (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .formatAddress */ .M0)(url),
+            url: url.href,
+            status: (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) && (failure || sharedFailure) ? 'raft-error' : health.status,
+            capabilities: health.capabilities,
+            detail: (0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(detail),
+            latencyMs,
+        };
+    });
+}
+
+
+/***/ }),
+
+/***/ 6262:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Z: () => (/* binding */ trackProgress)
+/* harmony export */ });
+/* harmony import */ var _report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7885);
+/* harmony import */ var _report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7737);
+/* harmony import */ var _report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9819);
+/* harmony import */ var _report_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
+/* harmony import */ var _report_messages_node_statuses_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5518);
+/* harmony import */ var _report_text_markdown_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2087);
+/* harmony import */ var _report_text_names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(8472);
+/* harmony import */ var _report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7450);
+
+
+
+
+
+
+
+
+const HEARTBEAT_MS = 60_000;
+const MAX_TIMELINE_ENTRIES = 100;
+function trackProgress(context, log) {
+    const { capability, waitMs } = context.inputs;
+    const startedAt = performance.now();
+    const elapsedMs = () => performance.now() - startedAt;
+    const timeLeft = () => `${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .X)(Math.max(0, waitMs - elapsedMs()))} left`;
+    const stamp = (text) => `[${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .X)(elapsedMs())}] ${text}`;
+    let states;
+    let status = 'first poll in progress';
+    let entries = [];
+    let entryCount = 0;
+    let nextHeartbeatMs = HEARTBEAT_MS;
+    function tick() {
+        log.setStatusLine(`Waiting, ${timeLeft()}: ${status}`);
+        if (elapsedMs() < nextHeartbeatMs)
+            return;
+        nextHeartbeatMs += HEARTBEAT_MS;
+        log.write(stamp(`Still waiting, ${timeLeft()}: ${status}`));
+    }
+    const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined;
+    function onPoll(verdict, willRetry) {
+        status = (0,_report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__/* .summarize */ .e)(verdict, capability);
+        if (ticker && !willRetry) {
+            clearInterval(ticker);
+            log.setStatusLine('');
+        }
+        if (!states && !willRetry)
+            return;
+        if (!states) {
+            log.write(`Waiting up to ${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a)(waitMs)}: ${status}`);
+            log.write(`${(0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .toNumberedList */ .SO)((0,_report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .T)(verdict, context))}\n`);
+        }
+        const current = collectStates(verdict);
+        const changes = describeChanges(states, current).map(stamp);
+        for (const change of changes)
+            log.write(change);
+        entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES);
+        entryCount += changes.length;
+        states = current;
+        if (willRetry)
+            tick();
+        else
+            log.write('');
+    }
+    function timeline() {
+        const omittedCount = entryCount - entries.length;
+        const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : [];
+        return states && { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] };
+    }
+    return { onPoll, timeline };
+}
+function collectStates({ nodes, clusterFailure }) {
+    const states = new Map();
+    for (const node of nodes)
+        states.set(node.url.href, {
+            name: (0,_report_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNode */ .et)(node),
+            state: (0,_report_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label,
+            stateWhenRemoved: 'No longer required',
+        });
+    if (clusterFailure) {
+        const state = `Failed (${_report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem})`;
+        states.set('cluster', {
+            name: 'Membership check',
+            state,
+            stateWhenRemoved: 'No longer failing',
+        });
+    }
+    return states;
+}
+function describeChanges(before, after) {
+    const changes = [];
+    for (const [key, { name, state }] of after) {
+        const previous = before?.get(key)?.state;
+        if (!before && state === _report_messages_node_statuses_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .X.ready.label)
+            continue;
+        if (state !== previous)
+            changes.push(`${name}: ${previous ? `${previous} → ` : ''}${state}`);
+    }
+    for (const [key, { name, state, stateWhenRemoved }] of before ?? [])
+        if (!after.has(key))
+            changes.push(`${name}: ${state} → ${stateWhenRemoved}`);
+    return changes;
+}
+
+
+/***/ }),
+
+/***/ 1317:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  v: () => (/* binding */ Publisher)
+});
+
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __nccwpck_require__(3024);
+// EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 6 modules
+var core = __nccwpck_require__(6360);
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/report/text/markdown.ts
+var text_markdown = __nccwpck_require__(2087);
+// EXTERNAL MODULE: ./src/report/text/names.ts
+var names = __nccwpck_require__(8472);
+// EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
+var node_descriptions = __nccwpck_require__(9879);
+;// CONCATENATED MODULE: ./src/report/messages/debug.ts
+
+
+
+function describeRequest(request) {
+    const { method, url, resolvedAddress, proxy, response, members = [], failure, durationMs, } = request;
+    const error = (failure?.cause ?? failure)?.error;
+    const fields = [
+        `${method} ${(0,text_markdown/* code */.aY)(url, 400)}`,
+        resolvedAddress && `address ${resolvedAddress}`,
+        `proxy ${proxy ?? 'none'}`,
+        response && `HTTP ${response.statusCode}`,
+        response && `body ${(0,text_markdown/* code */.aY)(`${response.body}`, 300)}`,
+        members.length > 0 && `members ${(0,names/* nameMembers */.PZ)(members, 50)}`,
+        failure && (0,node_descriptions/* describeFailure */.Ic)(failure),
+        error && `error ${(0,text_markdown/* code */.aY)(error, 300)}`,
+        `${durationMs} ms`,
+    ];
+    return (0,text_markdown/* toPlainText */.bo)(fields.filter(Boolean).join(' | '));
+}
+
+// EXTERNAL MODULE: ./src/report/messages/run.ts
+var run = __nccwpck_require__(6526);
+// EXTERNAL MODULE: ./src/report/text/numbers.ts
+var numbers = __nccwpck_require__(7450);
+;// CONCATENATED MODULE: ./src/output/job-summary.ts
+
+
+
+const ICONS = { success: '✅', warning: '⚠️', failure: '❌' };
+const MAX_OPEN_ROWS = 10;
+const MAX_FAILING_ROWS = 5;
+function renderSummary(report, date) {
+    const { tone, headline, note, warning, table, advice, closing, timeline } = report;
+    const { inputWarnings = [], footer = [] } = report;
+    const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0;
+    const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+    const blocks = [
+        `## ${ICONS[tone]} ${headline}`,
+        note,
+        warning,
+        ...inputWarnings.map((line) => `${ICONS.warning} ${(0,text_markdown/* code */.aY)(line)}`),
+        table && (isLong ? renderFailingRows(table) : renderTable(table.header, table.rows)),
+        advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
+        (0,text_markdown/* toNumberedList */.SO)(advice),
+        closing,
+        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.header, table.rows)),
+        timeline && renderTimeline(timeline),
+        `<sub>${[time, ...footer, `htfifo-gate ${model/* VERSION */.xv}`].join(' · ')}</sub>`,
+    ];
+    return `${blocks.filter(Boolean).join('\n\n')}\n`;
+}
+function renderFailingRows({ header, failingRows }) {
+    if (failingRows.length === 0)
+        return '';
+    const hiddenCount = failingRows.length - MAX_FAILING_ROWS;
+    const table = renderTable(header, failingRows.slice(0, MAX_FAILING_ROWS));
+    return hiddenCount > 0 ? `${table}\n\nAnd ${hiddenCount} more in the full table below.` : table;
+}
+function renderTable(header, rows) {
+    const body = rows.map(({ tone, cells }) => cells.with(1, `${ICONS[tone]} ${cells[1]}`));
+    return [header, header.map(() => '---'), ...body]
+        .map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`)
+        .join('\n');
+}
+const escapeCell = (cell) => cell.replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
+const renderTimeline = ({ elapsedMs, entries }) => collapse(`Waited ${(0,numbers/* formatSeconds */.X)(elapsedMs)}`, entries.map((entry) => `- ${entry}`).join('\n'));
+const collapse = (title, content) => `<details><summary>${title}</summary>\n\n${content}\n\n</details>`;
+
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __nccwpck_require__(7975);
+;// CONCATENATED MODULE: ./src/output/log.ts
+
+
+const COLORS = { success: 'green', warning: 'yellow', failure: 'red' };
+const CLEAR_LINE = '\r\x1b[K';
+class Log {
+    #stream;
+    #keepBackticks;
+    #statusLine = '';
+    constructor(stream, { keepBackticks = false } = {}) {
+        this.#stream = stream;
+        this.#keepBackticks = keepBackticks;
+    }
+    get #isTerminal() {
+        return this.#stream.isTTY === true && process.env.TERM !== 'dumb';
+    }
+    write(markdown, tone) {
+        this.writeVerbatim((0,text_markdown/* toPlainText */.bo)(markdown, { keepBackticks: this.#keepBackticks }), tone);
+    }
+    writeVerbatim(text, tone) {
+        const lines = text.split('\n').map(text_markdown/* toLogLine */.gD).join('\n');
+        const color = tone && this.#isTerminal && !process.env.NO_COLOR && COLORS[tone];
+        const styled = color ? (0,external_node_util_.styleText)(color, lines, { validateStream: false }) : lines;
+        this.#stream.write(`${this.#statusLine && CLEAR_LINE}${styled}\n${this.#statusLine}`);
+    }
+    writeTo(stream, line) {
+        if (this.#statusLine)
+            this.#stream.write(CLEAR_LINE);
+        stream.write(`${(0,text_markdown/* toLogLine */.gD)(line)}\n`);
+        if (this.#statusLine)
+            this.#stream.write(this.#statusLine);
+    }
+    writeTable({ header, rows }) {
+        const body = rows.map(({ cells }) => cells.map((cell) => (0,text_markdown/* toPlainText */.bo)(cell)));
+        const widths = header.map((title, column) => {
+            const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0));
+            return width && Math.max(width, title.length) + 2;
+        });
+        const align = (cells) => widths
+            .map((width, column) => (width ? cells[column]?.padEnd(width) : ''))
+            .join('')
+            .trimEnd();
+        this.writeVerbatim(align(header.map((title) => title.toUpperCase())));
+        for (const [index, cells] of body.entries())
+            this.writeVerbatim(align(cells), rows[index]?.tone);
+    }
+    setStatusLine(markdown) {
+        if (!this.#isTerminal || process.env.CI)
+            return;
+        this.#statusLine = (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(markdown)).slice(0, (this.#stream.columns || 80) - 1);
+        this.#stream.write(CLEAR_LINE + this.#statusLine);
+    }
+}
+
+;// CONCATENATED MODULE: ./src/output/publisher.ts
+
+
+
+
+
+
+
+
+class Publisher {
+    log;
+    #invocation;
+    #isOnGitHub = Boolean(process.env.GITHUB_OUTPUT);
+    constructor(invocation) {
+        this.#invocation = invocation;
+        this.log = new Log(invocation.isJson ? process.stderr : process.stdout, {
+            keepBackticks: !invocation.isCli,
+        });
+    }
+    get #canUseCommands() {
+        return this.#isOnGitHub && !this.#invocation.isJson;
+    }
+    setOutput(name, value) {
+        const file = process.env.GITHUB_OUTPUT;
+        if (!file)
+            return;
+        (0,external_node_fs_.appendFileSync)(file, '');
+        core/* setOutput */.uH(name, value);
+    }
+    maskInput(name) {
+        const value = this.#isOnGitHub && !this.#invocation.isCli && core/* getInput */.V4(name);
+        if (value)
+            core/* setSecret */.Pq(value);
+    }
+    trace = (request) => {
+        if (!this.#invocation.isVerbose)
+            return;
+        const line = describeRequest(request);
+        if (this.#canUseCommands && !this.#invocation.isCli)
+            core/* debug */.Yz((0,text_markdown/* toLogLine */.gD)(line));
+        else
+            this.log.writeTo(process.stderr, `debug: ${line}`);
+    };
+    warn(warnings) {
+        for (const warning of warnings) {
+            if (this.#canUseCommands)
+                core/* warning */.$e((0,text_markdown/* toLogLine */.gD)(warning));
+            else
+                this.log.writeTo(process.stderr, `Warning: ${warning}`);
+        }
+    }
+    publish(report, log = this.#invocation.isJson ? undefined : this.log) {
+        if (log)
+            this.#writeLog(report, log);
+        const file = process.env.GITHUB_STEP_SUMMARY;
+        try {
+            if (file)
+                (0,external_node_fs_.appendFileSync)(file, renderSummary(report, new Date()));
+        }
+        catch (error) {
+            this.log.writeVerbatim(`Could not write the job summary: ${error}`);
+        }
+    }
+    publishError(error) {
+        const log = this.#invocation.isCli ? new Log(process.stderr) : this.log;
+        if (error instanceof Error && !(error instanceof model/* InputError */.dz))
+            log.writeVerbatim(`${error.stack}`);
+        const report = (0,run/* describeError */.U)(error, this.#invocation);
+        this.publish(report, log);
+        return report;
+    }
+    #writeLog({ tone, headline, note, warning, table, advice, closing }, log) {
+        if (table && !table.isLogged) {
+            log.writeTable(table);
+            log.write('');
+        }
+        log.write(headline, tone);
+        if (note)
+            log.write(note);
+        const body = [warning, (0,text_markdown/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
+        if (!body)
+            return;
+        if (this.#canUseCommands) {
+            const annotate = tone === 'failure' ? core/* error */.z3 : core/* warning */.$e;
+            const message = (0,text_markdown/* toPlainText */.bo)(body, { keepBackticks: !this.#invocation.isCli })
+                .split('\n')
+                .map(text_markdown/* toLogLine */.gD)
+                .join('\n');
+            annotate(message, { title: (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(headline)) });
+        }
+        else
+            log.write(`\n${body}`);
+    }
+}
 
 
 /***/ }),
@@ -3469,21 +3891,23 @@ function classifyProxyError(error, { signal, timeoutMs }) {
 
 /***/ }),
 
-/***/ 2296:
+/***/ 7885:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   T: () => (/* binding */ advise),
-/* harmony export */   j: () => (/* binding */ sortFailing)
+/* harmony export */   T: () => (/* binding */ advise)
 /* harmony export */ });
 /* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
-/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3501);
-/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(301);
-/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7999);
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2822);
-/* harmony import */ var _queue_messages_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9854);
-/* harmony import */ var _remediations_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(6470);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(5655);
+/* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4269);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
+/* harmony import */ var _messages_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7737);
+/* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
+/* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7462);
+/* harmony import */ var _messages_queues_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2599);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(7450);
+/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(8600);
 
 
 
@@ -3492,25 +3916,23 @@ function classifyProxyError(error, { signal, timeoutMs }) {
 
 
 
-const ORDER = Object.keys(_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .REMEDIATIONS */ .bs);
-function sortFailing(nodes) {
-    const rankOf = ({ failure }) => ORDER.indexOf(failure?.code ?? '');
-    return nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b));
-}
+
+
+
 function advise(verdict, context) {
-    const byCode = (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$z)(sortFailing(verdict.nodes), ({ failure }) => failure?.code);
+    const byCode = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(verdict.nodes), ({ failure }) => failure?.code);
     return [
-        ...[...byCode].flatMap(([code, nodes]) => code ? `${describeGroup(nodes)} ${_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .REMEDIATIONS */ .bs[code](context, nodes)}` : []),
+        ...[...byCode].flatMap(([code, nodes]) => code ? `${describeGroup(nodes)} ${_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .REMEDIATIONS */ .bs[code](context, nodes)}` : []),
         ...adviseOnCluster(verdict, context),
-        ...(0,_queue_messages_js__WEBPACK_IMPORTED_MODULE_3__/* .explainQueues */ .a)(verdict, context),
+        ...(0,_messages_queues_js__WEBPACK_IMPORTED_MODULE_5__/* .explainQueues */ .a)(verdict, context),
         ...suggestWait(verdict, context),
     ];
 }
 function describeGroup(nodes) {
-    const groups = [...(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$z)(nodes, (node) => (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(node).label + (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .detailOf */ .Rw)(node)).values()];
+    const groups = [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)(nodes, (node) => (0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label + (0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .detailOf */ .Rw)(node)).values()];
     const sentences = groups.slice(0, 3).map((group) => {
         const [first] = group;
-        return `**${(0,_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNodes */ .db)(group)} ${(0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(first).predicate(group.length)}.** ${(0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .detailOf */ .Rw)(first)}.`;
+        return `**${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNodes */ .db)(group)} ${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(first).predicate(group.length)}.** ${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .detailOf */ .Rw)(first)}.`;
     });
     if (groups.length > 3)
         sentences.push('The table shows more nodes with this failure.');
@@ -3519,9 +3941,9 @@ function describeGroup(nodes) {
 function adviseOnCluster({ clusterFailure }, context) {
     if (!clusterFailure)
         return [];
-    const { problem, remediation } = _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code];
+    const { problem, remediation } = _messages_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code];
     return [
-        `**${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .upperFirst */ .Zb)(problem)}.** ${(0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .describeClusterFailure */ .mY)(clusterFailure)}. ${remediation(context)}`,
+        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_8__/* .upperFirst */ .Zb)(problem)}.** ${(0,_messages_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .describeClusterFailure */ .mY)(clusterFailure)}. ${remediation(context)}`,
     ];
 }
 function suggestWait({ outcome, nodes }, context) {
@@ -3530,14 +3952,53 @@ function suggestWait({ outcome, nodes }, context) {
     if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
         return [];
     return [
-        `**The gate polled only once.** ${(0,_context_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'wait', (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(timeoutMs))}.`,
+        `**The gate polled only once.** ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_9__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_9__/* .input */ .hF)(context, 'wait', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_10__/* .formatDuration */ .a)(timeoutMs))}.`,
     ];
 }
 
 
 /***/ }),
 
-/***/ 3501:
+/***/ 4269:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   j: () => (/* binding */ sortFailing)
+/* harmony export */ });
+/* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7462);
+
+const ORDER = Object.keys(_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_0__/* .REMEDIATIONS */ .bs);
+function sortFailing(nodes) {
+    const rankOf = ({ failure }) => ORDER.indexOf(failure?.code ?? '');
+    return nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+
+/***/ }),
+
+/***/ 3767:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   $: () => (/* binding */ groupBy)
+/* harmony export */ });
+function groupBy(items, keyOf) {
+    const groups = new Map();
+    for (const item of items) {
+        const key = keyOf(item);
+        const group = groups.get(key);
+        if (group)
+            group.push(item);
+        else
+            groups.set(key, [item]);
+    }
+    return groups;
+}
+
+
+/***/ }),
+
+/***/ 7737:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -3549,8 +4010,8 @@ function suggestWait({ outcome, nodes }, context) {
 /* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(182);
 /* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5446);
-/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(301);
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2822);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8600);
 
 
 
@@ -3560,33 +4021,33 @@ const CLUSTER_MESSAGES = {
     'unprobed-members': {
         problem: 'the cluster has more members than were probed',
         detail: (members) => `Could not match every member to a probed node: ${members}`,
-        remediation: (context) => `List every member in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
+        remediation: (context) => `List every member in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
     },
     'single-node': {
         problem: 'the cluster may have more nodes',
         detail: () => 'Only one node is listed, and it could be a load balancer in front of others',
-        remediation: (context) => `List every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
     'discovery-incomplete': {
         problem: 'discovery kept finding new members',
         detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
-        remediation: (context) => `List every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
+        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
     },
     'too-many-nodes': {
         problem: 'the cluster exceeds the limit of 1,000 nodes',
         detail: () => 'The Raft ports reported over 1,000 nodes, or a member list over 1 MiB',
-        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} and set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} and set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
 };
-const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameMembers */ .PZ)(members, limit));
+const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameMembers */ .PZ)(members, limit));
 function describeScope({ nodes, discovery }, context) {
-    const peers = (0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers');
+    const peers = (0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers');
     if (discovery === 'members') {
         const discovered = nodes.filter(({ isListed }) => !isListed);
         const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error');
         const pronoun = discovered.length === 1 ? 'it' : 'them';
         return discovered.length > 0
-            ? `The cluster also reported ${(0,_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
+            ? `The cluster also reported ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
             : '';
     }
     const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(_policy_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .isLoopback */ .U9);
@@ -3609,151 +4070,7 @@ function describeMembership({ nodes, discovery, clusterFailure }) {
 
 /***/ }),
 
-/***/ 301:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   hF: () => (/* binding */ input),
-/* harmony export */   l7: () => (/* binding */ runbook),
-/* harmony export */   yI: () => (/* binding */ readContext)
-/* harmony export */ });
-/* unused harmony export RUNBOOK_SECTIONS */
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
-
-function readContext(inputs, { isCli }) {
-    const { GITHUB_SERVER_URL, GITHUB_ACTION_REPOSITORY, no_proxy, NO_PROXY } = process.env;
-    const repository = GITHUB_ACTION_REPOSITORY
-        ? `${GITHUB_SERVER_URL}/${GITHUB_ACTION_REPOSITORY}`
-        : 'https://github.com/your-org/htfifo-gate';
-    const noProxy = (no_proxy || NO_PROXY || '').split(',').filter(Boolean);
-    return { inputs, isCli, runbookUrl: `${repository}/blob/v1/RUNBOOK.md`, noProxy };
-}
-function input({ isCli }, name, value) {
-    if (name === 'peers' && isCli)
-        return 'the node list';
-    const label = isCli ? `--${name}` : name;
-    return (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(value ? `${label}${isCli ? '' : ':'} ${value}` : label);
-}
-const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
-    'a-node-is-too-old',
-    'a-node-is-down',
-    'restart-or-upgrade-nodes',
-    'a-node-is-not-in-the-cluster',
-    'elastickv-refuses-to-create-the-queue',
-    'a-queue-loses-or-repeats-messages',
-]));
-const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section})`;
-
-
-/***/ }),
-
-/***/ 7999:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Ic: () => (/* binding */ describeFailure),
-/* harmony export */   Rw: () => (/* binding */ detailOf),
-/* harmony export */   c2: () => (/* binding */ statusOf)
-/* harmony export */ });
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2822);
-/* harmony import */ var _statuses_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9534);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5655);
-
-
-
-const lacksCapability = ({ capability, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${capability}`;
-const refused = () => 'Connection refused';
-const reset = () => 'Connection closed before a complete response';
-const unresolved = ({ timeout }) => timeout ? `DNS lookup timed out after ${timeout}` : 'Hostname does not resolve';
-const httpStatus = ({ error, quote }) => error + quote;
-const viaProxy = ({ error, quote, timeout }) => timeout
-    ? `No response through the proxy within ${timeout}`
-    : `The request through the proxy failed with ${error}${quote}`;
-const DESCRIPTIONS = {
-    'too-old': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
-    'too-old-image': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
-    'missing-capability': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.missingCapability, lacksCapability],
-    unhealthy: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unhealthy, ({ quote }) => `Reported a status other than \`ok\`${quote}`],
-    'down-after-not-ready': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, ({ cause }) => cause],
-    refused: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
-    'all-refused': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, refused],
-    'tunnel-refused': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
-    'sqs-port-closed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notServingSqs, () => 'Connection refused, but the Raft port responds'],
-    reset: [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
-    'tunnel-reset': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
-    'server-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, httpStatus],
-    'down-behind-proxy': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, viaProxy],
-    'not-a-member': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.downOrRemoved, ({ cause }) => `${cause}. Not a Raft member`],
-    'response-timeout': [
-        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
-        ({ timeout }) => `Connected, but no complete response within ${timeout}`,
-    ],
-    'connect-failed': [
-        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
-        ({ error, timeout }) => timeout ? `No connection within ${timeout}` : `No connection: ${error}`,
-    ],
-    'multiple-addresses': [
-        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
-        ({ addresses }) => `Hostname resolves to several addresses: ${addresses}`,
-    ],
-    'dns-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
-    'member-dns-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
-    'expects-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'The port does not speak TLS'],
-    'not-http': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'The port does not speak HTTP/1.1'],
-    'bad-certificate': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error }) => `TLS certificate rejected: ${error}`],
-    'proxy-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error, quote }) => `Proxy error: ${error}${quote}`],
-    'proxy-upstream-error': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, viaProxy],
-    'request-failed': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error }) => `Request failed: ${error}`],
-    'expects-https': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
-    'https-redirect': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, ({ location }) => `Redirects to ${location}`],
-    'login-required': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
-    'unexpected-status': [_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
-    'invalid-body': [
-        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse,
-        ({ quote }) => `HTTP 200, but not JSON with a capability list${quote}`,
-    ],
-    'oversized-body': [
-        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse,
-        ({ quote }) => `HTTP 200, but larger than 1,024 bytes${quote}`,
-    ],
-    'membership-mismatch': [
-        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
-        ({ members, cause }) => `${cause && `${cause}. `}Reported members: ${members}`,
-    ],
-    'raft-unavailable': [
-        _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
-        ({ raftPort, cause }) => `No member list from Raft port ${raftPort}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .lowerFirst */ .oZ)(cause)}`,
-    ],
-};
-function statusOf({ failure, earlierNotReady }) {
-    if (!failure)
-        return _statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.ready;
-    if (failure.code === 'down-after-not-ready' && earlierNotReady)
-        return (0,_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .nowDown */ .Z)(DESCRIPTIONS[earlierNotReady.code][0]);
-    return DESCRIPTIONS[failure.code][0];
-}
-const detailOf = (node) => node.failure ? describeFailure(node.failure, node) : '';
-function describeFailure(failure, node, shouldQuote = Boolean) {
-    const { code, statusCode, location, body, cause, timeoutMs } = failure;
-    const text = location ?? body ?? '';
-    return DESCRIPTIONS[code][1]({
-        capability: (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(failure.capability ?? ''),
-        error: statusCode ? `HTTP ${statusCode}` : (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(failure.error ?? ''),
-        quote: shouldQuote(text) ? `: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(text)}` : '',
-        location: (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(location ?? ''),
-        addresses: (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .untrusted */ .bp)(failure.addresses?.join(', ') ?? ''),
-        raftPort: `${failure.raftPort}`,
-        members: (0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(failure.members ?? [], 2),
-        cause: cause ? describeFailure(cause, node, shouldQuote) : '',
-        timeout: timeoutMs ? (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(timeoutMs) : '',
-        isLegacy: node?.health.status === 'legacy',
-    });
-}
-
-
-/***/ }),
-
-/***/ 4512:
+/***/ 9819:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -3761,11 +4078,13 @@ function describeFailure(failure, node, shouldQuote = Boolean) {
 /* harmony export */   m: () => (/* binding */ writeHeadline)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2296);
-/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3501);
-/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7999);
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2822);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5655);
+/* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4269);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
+/* harmony import */ var _cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7737);
+/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
+
 
 
 
@@ -3775,13 +4094,13 @@ function describeFailure(failure, node, shouldQuote = Boolean) {
 function writeHeadline(verdict, capability) {
     if (verdict.outcome !== 'passed-with-warning')
         return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`;
-    const outages = groupByStatus(verdict.nodes).map((group) => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(group.map(_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et), 2)} ${(0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).predicate(group.length)}`);
-    return `Passed with a warning: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(outages)}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`;
+    const outages = groupByStatus(verdict.nodes).map((group) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(group.map(_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et), 2)} ${(0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).predicate(group.length)}`);
+    return `Passed with a warning: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(outages)}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`;
 }
 function summarize(verdict, capability) {
     const { nodes } = verdict;
     const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``;
-    const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).count(group.length));
+    const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).count(group.length));
     const problem = describeMembershipProblem(verdict);
     return [
         `${countReady(verdict)} for ${purpose}`,
@@ -3795,7 +4114,7 @@ function describeMembershipProblem({ nodes, clusterFailure }) {
         return 'the nodes disagree on cluster membership';
     if (codes.includes('raft-unavailable'))
         return 'a required Raft port returned no member list';
-    return clusterFailure && _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem;
+    return clusterFailure && _cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem;
 }
 function countReady({ nodes, discovery }) {
     const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
@@ -3803,267 +4122,123 @@ function countReady({ nodes, discovery }) {
     return `${readyCount} of ${nodes.length} ${noun} ${readyCount === 0 ? 'confirmed ready' : 'ready'}`;
 }
 const groupByStatus = (nodes) => [
-    ...(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$z)((0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(nodes), (node) => (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label).values(),
+    ...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(nodes), (node) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label).values(),
 ];
 
 
 /***/ }),
 
-/***/ 2822:
+/***/ 9879:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   PZ: () => (/* binding */ nameMembers),
-/* harmony export */   db: () => (/* binding */ nameNodes),
-/* harmony export */   et: () => (/* binding */ nameNode),
-/* harmony export */   s$: () => (/* binding */ addressWithPort)
+/* harmony export */   Ic: () => (/* binding */ describeFailure),
+/* harmony export */   Rw: () => (/* binding */ detailOf),
+/* harmony export */   c2: () => (/* binding */ statusOf)
 /* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
-
-function nameNode({ name, url }) {
-    const address = addressWithPort(url);
-    return (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(name ? `${name} (${address})` : address, 150);
-}
-const nameNodes = (nodes) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .joinItems */ .Vp)(nodes.map(nameNode));
-const nameMembers = (members, limit = 5) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .joinItems */ .Vp)([...new Set(members.map(({ id, host }) => `${id} at ${host}`))].map(_text_js__WEBPACK_IMPORTED_MODULE_0__/* .untrusted */ .bp), limit);
-function addressWithPort({ protocol, hostname, port, pathname }) {
-    const defaultPort = protocol === 'https:' ? 443 : 80;
-    return `${hostname}:${port || defaultPort}${pathname}`.replace(/\/$/, '');
-}
-
-
-/***/ }),
-
-/***/ 5468:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   B: () => (/* binding */ toReportOutput),
-/* harmony export */   d: () => (/* binding */ toJsonDocument)
-/* harmony export */ });
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3501);
-/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7999);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5655);
-
-
-
-
-function toReportOutput(verdict) {
-    const nodes = listNodes(verdict, (body) => /^[\w\s.,:/-]+$/.test(body));
-    return JSON.stringify(nodes, (_key, value) => typeof value === 'string' ? value.replace(/[^\w.,:/=@+[\]-]+/g, ' ').trim() : value);
-}
-function toJsonDocument(report, verdict, inputs) {
-    const states = new Map(verdict?.queues.map(({ name, state }) => [name, state]));
-    const document = {
-        outcome: verdict?.outcome ?? 'failed',
-        message: (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(report.headline),
-        nodes: verdict ? listNodes(verdict) : [],
-        queues: inputs?.queues.map((name) => ({ name, state: states.get(name) ?? 'not-queried' })) ?? [],
-        advice: [report.note, report.warning, ...report.advice].flatMap((text) => text ? (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(text) : []),
-    };
-    return JSON.stringify(document, null, 2).replace(/#(?=#)|[^\n\P{C}]|[\u2028\u2029]/gu, (match) => match.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`));
-}
-function listNodes({ nodes, clusterFailure }, shouldQuote) {
-    const sharedFailure = nodes.every(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_) ? clusterFailure : undefined;
-    const clusterDetail = sharedFailure ? (0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .describeClusterFailure */ .mY)(sharedFailure, 3) : '';
-    return nodes.map((node) => {
-        const { name, raftId, url, health, failure, latencyMs } = node;
-        const detail = failure ? (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFailure */ .Ic)(failure, node, shouldQuote) : clusterDetail;
-        return {
-            name: name || raftId?.slice(0, 300) || (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .formatAddress */ .M0)(url),
-            url: url.href,
-            status: (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) && (failure || sharedFailure) ? 'raft-error' : health.status,
-            capabilities: health.capabilities,
-            detail: (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(detail),
-            latencyMs,
-        };
-    });
-}
-
-
-/***/ }),
-
-/***/ 8991:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Z: () => (/* binding */ trackProgress)
-/* harmony export */ });
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2296);
-/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3501);
-/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7999);
-/* harmony import */ var _headline_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4512);
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2822);
-/* harmony import */ var _statuses_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9534);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(5655);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2087);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7450);
+/* harmony import */ var _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5518);
 
 
 
 
 
-
-
-const HEARTBEAT_MS = 60_000;
-const MAX_TIMELINE_ENTRIES = 100;
-function trackProgress(context, log) {
-    const { capability, waitMs } = context.inputs;
-    const startedAt = performance.now();
-    const elapsedMs = () => performance.now() - startedAt;
-    const timeLeft = () => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(Math.max(0, waitMs - elapsedMs()))} left`;
-    const stamp = (text) => `[${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(elapsedMs())}] ${text}`;
-    let states;
-    let status = 'first poll in progress';
-    let entries = [];
-    let entryCount = 0;
-    let nextHeartbeatMs = HEARTBEAT_MS;
-    function tick() {
-        log.setStatusLine(`Waiting, ${timeLeft()}: ${status}`);
-        if (elapsedMs() < nextHeartbeatMs)
-            return;
-        nextHeartbeatMs += HEARTBEAT_MS;
-        log.write(stamp(`Still waiting, ${timeLeft()}: ${status}`));
-    }
-    const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined;
-    function onPoll(verdict, willRetry) {
-        status = (0,_headline_js__WEBPACK_IMPORTED_MODULE_3__/* .summarize */ .e)(verdict, capability);
-        if (ticker && !willRetry) {
-            clearInterval(ticker);
-            log.setStatusLine('');
-        }
-        if (!states && !willRetry)
-            return;
-        if (!states) {
-            log.write(`Waiting up to ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}: ${status}`);
-            log.write(`${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .toNumberedList */ .SO)((0,_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .T)(verdict, context))}\n`);
-        }
-        const current = collectStates(verdict);
-        const changes = describeChanges(states, current).map(stamp);
-        for (const change of changes)
-            log.write(change);
-        entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES);
-        entryCount += changes.length;
-        states = current;
-        if (willRetry)
-            tick();
-        else
-            log.write('');
-    }
-    function timeline() {
-        const omittedCount = entryCount - entries.length;
-        const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : [];
-        return states && { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] };
-    }
-    return { onPoll, timeline };
-}
-function collectStates({ nodes, clusterFailure }) {
-    const states = new Map();
-    for (const node of nodes)
-        states.set(node.url.href, {
-            name: (0,_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNode */ .et)(node),
-            state: (0,_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .statusOf */ .c2)(node).label,
-            stateWhenRemoved: 'No longer required',
-        });
-    if (clusterFailure) {
-        const state = `Failed (${_cluster_messages_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem})`;
-        states.set('cluster', {
-            name: 'Membership check',
-            state,
-            stateWhenRemoved: 'No longer failing',
-        });
-    }
-    return states;
-}
-function describeChanges(before, after) {
-    const changes = [];
-    for (const [key, { name, state }] of after) {
-        const previous = before?.get(key)?.state;
-        if (!before && state === _statuses_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .X.ready.label)
-            continue;
-        if (state !== previous)
-            changes.push(`${name}: ${previous ? `${previous} → ` : ''}${state}`);
-    }
-    for (const [key, { name, state, stateWhenRemoved }] of before ?? [])
-        if (!after.has(key))
-            changes.push(`${name}: ${state} → ${stateWhenRemoved}`);
-    return changes;
-}
-
-
-/***/ }),
-
-/***/ 9854:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   J: () => (/* binding */ warnAboutQueues),
-/* harmony export */   a: () => (/* binding */ explainQueues)
-/* harmony export */ });
-/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2996);
-/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(301);
-/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7999);
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2822);
-/* harmony import */ var _remediations_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6470);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5655);
-
-
-
-
-
-
-const warnAboutQueues = ({ queues }, context) => `The release can proceed because everything in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`;
-function explainQueues(verdict, context) {
-    const rule = `The gate tolerates a node that is down only if everything in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists as a partitioned queue.`;
-    return [...(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$z)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
-        if (state === 'partitioned')
-            return [];
-        const [{ node, failure }] = queues;
-        return MESSAGES[state]({
-            context,
-            rule,
-            queues: nameQueues(queues),
-            isOne: queues.length === 1,
-            opening: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node && failure ? ` The lookup on ${(0,_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${describeLookupFailure(failure)}.` : ''}`,
-            body: failure?.body ?? '',
-            hasMajority: (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(verdict),
-        });
-    });
-}
-function describeLookupFailure(failure) {
-    const { statusCode, body = '' } = failure;
-    return statusCode ? (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(`HTTP ${statusCode} ${body}`) : (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .lowerFirst */ .oZ)((0,_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFailure */ .Ic)(failure));
-}
-const nameQueues = (queues) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(name)));
-const QUORUM_LOST = 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
-const MESSAGES = {
-    missing: ({ context, queues, isOne, rule }) => `**${queues} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
-    'not-partitioned': ({ context, queues, isOne, rule }) => `**${queues} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
-    unauthorized: ({ context, opening }) => {
-        const names = context.isCli
-            ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
-            : 'the inputs `access-key-id` and `secret-access-key`';
-        return context.inputs.credentials
-            ? `${opening} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
-            : `${opening} elastickv requires authentication. Store a key from its \`--sqsCredentialsFile\` in two secrets, and pass them as ${names}.`;
-    },
-    unavailable: ({ context, opening, body, hasMajority }) => {
-        if (!hasMajority)
-            return `${opening} ${QUORUM_LOST}`;
-        if (body.includes('leader address not found'))
-            return `${opening} Without \`--raftSqsMap\`, only the leader can answer, and it didn't. Check that the leader serves SQS and is in ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}, then try again.`;
-        return body.includes('leader')
-            ? `${opening} A leader election may still be under way. Try again in a minute, or set ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'wait', '5m')}.`
-            : `${opening} Read the log of that node, and of any reverse proxy in front of it.`;
-    },
-    'unexpected-response': ({ context, opening }) => `${opening} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_context_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`,
-    'no-response': ({ context, opening, hasMajority }) => `${opening} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${(0,_remediations_js__WEBPACK_IMPORTED_MODULE_2__/* .suggestTimeout */ .QD)(context)}.` : QUORUM_LOST}`,
-    'not-queried': ({ opening }) => `${opening} No node is ready, so none was queried.`,
+const lacksCapability = ({ capability, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${capability}`;
+const refused = () => 'Connection refused';
+const reset = () => 'Connection closed before a complete response';
+const unresolved = ({ timeout }) => timeout ? `DNS lookup timed out after ${timeout}` : 'Hostname does not resolve';
+const httpStatus = ({ error, quote }) => error + quote;
+const viaProxy = ({ error, quote, timeout }) => timeout
+    ? `No response through the proxy within ${timeout}`
+    : `The request through the proxy failed with ${error}${quote}`;
+const DESCRIPTIONS = {
+    'too-old': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
+    'too-old-image': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
+    'missing-capability': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.missingCapability, lacksCapability],
+    unhealthy: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unhealthy, ({ quote }) => `Reported a status other than \`ok\`${quote}`],
+    'down-after-not-ready': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, ({ cause }) => cause],
+    refused: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
+    'all-refused': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, refused],
+    'tunnel-refused': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
+    'sqs-port-closed': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notServingSqs, () => 'Connection refused, but the Raft port responds'],
+    reset: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
+    'tunnel-reset': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
+    'server-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, httpStatus],
+    'down-behind-proxy': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, viaProxy],
+    'not-a-member': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.downOrRemoved, ({ cause }) => `${cause}. Not a Raft member`],
+    'response-timeout': [
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
+        ({ timeout }) => `Connected, but no complete response within ${timeout}`,
+    ],
+    'connect-failed': [
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
+        ({ error, timeout }) => timeout ? `No connection within ${timeout}` : `No connection: ${error}`,
+    ],
+    'multiple-addresses': [
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
+        ({ addresses }) => `Hostname resolves to several addresses: ${addresses}`,
+    ],
+    'dns-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
+    'member-dns-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
+    'expects-http': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'The port does not speak TLS'],
+    'not-http': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'The port does not speak HTTP/1.1'],
+    'bad-certificate': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error }) => `TLS certificate rejected: ${error}`],
+    'proxy-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error, quote }) => `Proxy error: ${error}${quote}`],
+    'proxy-upstream-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, viaProxy],
+    'request-failed': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error }) => `Request failed: ${error}`],
+    'expects-https': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
+    'https-redirect': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, ({ location }) => `Redirects to ${location}`],
+    'login-required': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
+    'unexpected-status': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
+    'invalid-body': [
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse,
+        ({ quote }) => `HTTP 200, but not JSON with a capability list${quote}`,
+    ],
+    'oversized-body': [
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse,
+        ({ quote }) => `HTTP 200, but larger than 1,024 bytes${quote}`,
+    ],
+    'membership-mismatch': [
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
+        ({ members, cause }) => `${cause && `${cause}. `}Reported members: ${members}`,
+    ],
+    'raft-unavailable': [
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
+        ({ raftPort, cause }) => `No member list from Raft port ${raftPort}: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_1__/* .lowerFirst */ .oZ)(cause)}`,
+    ],
 };
+function statusOf({ failure, earlierNotReady }) {
+    if (!failure)
+        return _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.ready;
+    if (failure.code === 'down-after-not-ready' && earlierNotReady)
+        return (0,_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .nowDown */ .Z)(DESCRIPTIONS[earlierNotReady.code][0]);
+    return DESCRIPTIONS[failure.code][0];
+}
+const detailOf = (node) => node.failure ? describeFailure(node.failure, node) : '';
+function describeFailure(failure, node, shouldQuote = Boolean) {
+    const { code, statusCode, location, body, cause, timeoutMs } = failure;
+    const text = location ?? body ?? '';
+    return DESCRIPTIONS[code][1]({
+        capability: (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .untrusted */ .bp)(failure.capability ?? ''),
+        error: statusCode ? `HTTP ${statusCode}` : (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .untrusted */ .bp)(failure.error ?? ''),
+        quote: shouldQuote(text) ? `: ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .untrusted */ .bp)(text)}` : '',
+        location: (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .untrusted */ .bp)(location ?? ''),
+        addresses: (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .untrusted */ .bp)(failure.addresses?.join(', ') ?? ''),
+        raftPort: `${failure.raftPort}`,
+        members: (0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(failure.members ?? [], 2),
+        cause: cause ? describeFailure(cause, node, shouldQuote) : '',
+        timeout: timeoutMs ? (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_4__/* .formatDuration */ .a)(timeoutMs) : '',
+        isLegacy: node?.health.status === 'legacy',
+    });
+}
 
 
 /***/ }),
 
-/***/ 6470:
+/***/ 7462:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -4071,17 +4246,19 @@ const MESSAGES = {
 /* harmony export */   bs: () => (/* binding */ REMEDIATIONS)
 /* harmony export */ });
 /* unused harmony exports adviseUpgrade, FLAG_CHANGE */
-/* harmony import */ var _context_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(301);
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2822);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5655);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(2087);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7450);
+/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8600);
 
 
 
-const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, messages may be getting lost now: follow the runbook before you upgrade, because an upgrade can make them unrecoverable. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
+
+const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, messages may be getting lost now: follow the runbook before you upgrade, because an upgrade can make them unrecoverable. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
 const FLAG_CHANGE = 'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.';
-const suggestTimeout = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'timeout', (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
-const peers = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'peers');
-const downRunbook = (context) => (0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-down');
+const suggestTimeout = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'timeout', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a)(3 * context.inputs.timeoutMs));
+const peers = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'peers');
+const downRunbook = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-down');
 const checkProcess = (context) => `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`;
 const checkSqsAddress = (context) => `To see where elastickv listens, run this on the host: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
    - A different port: put that port in ${peers(context)}, as in \`HOST:PORT\`.
@@ -4091,8 +4268,8 @@ const checkSqsAddress = (context) => `To see where elastickv listens, run this o
 
    Binding beyond localhost exposes the SQS API, so check your firewall first. ${FLAG_CHANGE} A node that only has the wrong flag counts as up. ${downRunbook(context)}`;
 const useScheme = (scheme) => (context, nodes) => {
-    const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .addressWithPort */ .s$)(url)}`);
-    return `In ${peers(context)}, use ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
+    const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_2__/* .addressWithPort */ .s$)(url)}`);
+    return `In ${peers(context)}, use ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
 };
 const useSqsPort = (context, nodes) => {
     const hasTriedDefault = nodes.some(({ url }) => url.port === '9324');
@@ -4104,15 +4281,15 @@ const checkResponder = (context, nodes) => nodes.some(({ proxy }) => proxy)
 const bypassProxy = (context, nodes) => {
     const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)]);
     const setting = context.isCli
-        ? `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
-        : `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
+        ? `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
+        : `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
     return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
 };
 const REMEDIATIONS = {
-    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
     'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
-    'not-a-member': (context, [node]) => `The members are ${(0,_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
     'all-refused': (context) => `When every node refuses, the port is often wrong. ${checkSqsAddress(context)}`,
     'sqs-port-closed': checkSqsAddress,
@@ -4124,7 +4301,7 @@ const REMEDIATIONS = {
     'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
     'down-behind-proxy': (context, nodes) => `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
     'too-old': adviseUpgrade,
-    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
+    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
     'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, list the nodes individually instead of a load balancer or shared DNS name.`,
     'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect this runner to the network that resolves the name (for example, over a VPN), or use the IP address.`,
     'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that this runner can resolve.`,
@@ -4135,409 +4312,198 @@ const REMEDIATIONS = {
     'bad-certificate': (context) => `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
-    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'queues')} also needs \`POST /\`, but exempting that exposes the SQS API unless elastickv requires authentication.`,
+    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'queues')} also needs \`POST /\`, but exempting that exposes the SQS API unless elastickv requires authentication.`,
     'unexpected-status': checkResponder,
     'invalid-body': checkResponder,
     'oversized-body': checkResponder,
     'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
-    'missing-capability': (context) => `Check the spelling of ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
-    'raft-unavailable': (context) => `Compare ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. Don't open Raft ports in a firewall: they give full access to the data. If they are blocked, unset ${(0,_context_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} and list every node in ${peers(context)}, because the gate can't discover members without them.`,
+    'missing-capability': (context) => `Check the spelling of ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
+    'raft-unavailable': (context) => `Compare ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. Don't open Raft ports in a firewall: they give full access to the data. If they are blocked, unset ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} and list every node in ${peers(context)}, because the gate can't discover members without them.`,
 };
 
 
 /***/ }),
 
-/***/ 8850:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Uc: () => (/* binding */ describeError),
-/* harmony export */   XZ: () => (/* binding */ describeVerdict)
-/* harmony export */ });
-/* unused harmony export HOW_TO_RERUN */
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2296);
-/* harmony import */ var _cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3501);
-/* harmony import */ var _failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7999);
-/* harmony import */ var _headline_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(4512);
-/* harmony import */ var _names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(2822);
-/* harmony import */ var _queue_messages_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(9854);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(5655);
-
-
-
-
-
-
-
-
-const TONES = {
-    passed: 'success',
-    'passed-with-warning': 'warning',
-    failed: 'failure',
-};
-function describeVerdict(verdict, context, timeline) {
-    const { outcome, nodes } = verdict;
-    const { capability, timeoutMs, waitMs, warnings } = context.inputs;
-    const tone = TONES[outcome];
-    return {
-        tone,
-        headline: (0,_headline_js__WEBPACK_IMPORTED_MODULE_4__/* .writeHeadline */ .m)(verdict, capability),
-        note: (0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .describeScope */ .OI)(verdict, context),
-        warning: outcome === 'passed-with-warning' ? (0,_queue_messages_js__WEBPACK_IMPORTED_MODULE_5__/* .warnAboutQueues */ .J)(verdict, context) : '',
-        table: {
-            header: ['Node', 'Status', 'Capabilities', 'Latency', 'Detail'],
-            rows: nodes.map((node) => toRow(node, tone)),
-            failingRows: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(nodes).map((node) => toRow(node, tone)),
-        },
-        advice: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .T)(verdict, context),
-        closing: outcome === 'failed' && !context.isCli ? HOW_TO_RERUN : '',
-        inputWarnings: warnings,
-        timeline,
-        footer: [
-            `timeout ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)}`,
-            ...(waitMs > 0 ? [`wait ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(waitMs)}`] : []),
-            (0,_cluster_messages_js__WEBPACK_IMPORTED_MODULE_2__/* .describeMembership */ .wh)(verdict),
-        ],
-    };
-}
-const HOW_TO_RERUN = 'After a fix, rerun this job. If you edited the workflow, start a new run instead, because a rerun uses the old file.';
-function toRow(node, failureTone) {
-    const { health, failure, latencyMs, isListed } = node;
-    const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable';
-    const hasList = hasResponded && health.status !== 'malformed' && health.status !== 'http-error';
-    const capabilities = health.capabilities.length > 0 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(health.capabilities.join(', '), 50) : 'none';
-    return {
-        tone: failure ? failureTone : 'success',
-        cells: [
-            (0,_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNode */ .et)(node) + (isListed ? '' : ' (discovered)'),
-            (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label,
-            hasList ? capabilities : '',
-            hasResponded ? `${latencyMs} ms` : '',
-            (0,_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .detailOf */ .Rw)(node),
-        ],
-    };
-}
-function describeError(error, { isCli }) {
-    if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .InputError */ .dz)
-        return {
-            tone: 'failure',
-            headline: 'Failed: invalid input, so no node was probed',
-            advice: error.errors.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(line)),
-            closing: isCli ? 'Run `htfifo-gate --help` for usage.' : HOW_TO_RERUN,
-        };
-    return {
-        tone: 'failure',
-        headline: 'Failed: htfifo-gate crashed',
-        advice: [
-            `${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(`${error}`, 300)} is a bug in htfifo-gate ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .VERSION */ .xv}, and says nothing about your nodes. Please report it, with the stack trace from the log.`,
-        ],
-    };
-}
-
-
-/***/ }),
-
-/***/ 3759:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  a: () => (/* binding */ Reporter)
-});
-
-// EXTERNAL MODULE: external "node:fs"
-var external_node_fs_ = __nccwpck_require__(3024);
-// EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 6 modules
-var core = __nccwpck_require__(6360);
-// EXTERNAL MODULE: ./src/model.ts
-var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/report/failures.ts
-var failures = __nccwpck_require__(7999);
-// EXTERNAL MODULE: ./src/report/names.ts
-var names = __nccwpck_require__(2822);
-// EXTERNAL MODULE: ./src/report/text.ts
-var report_text = __nccwpck_require__(5655);
-;// CONCATENATED MODULE: ./src/report/debug.ts
-
-
-
-function describeRequest(request) {
-    const { method, url, resolvedAddress, proxy, response, members = [], failure, durationMs, } = request;
-    const error = (failure?.cause ?? failure)?.error;
-    const fields = [
-        `${method} ${(0,report_text/* code */.aY)(url, 400)}`,
-        resolvedAddress && `address ${resolvedAddress}`,
-        `proxy ${proxy ?? 'none'}`,
-        response && `HTTP ${response.statusCode}`,
-        response && `body ${(0,report_text/* code */.aY)(`${response.body}`, 300)}`,
-        members.length > 0 && `members ${(0,names/* nameMembers */.PZ)(members, 50)}`,
-        failure && (0,failures/* describeFailure */.Ic)(failure),
-        error && `error ${(0,report_text/* code */.aY)(error, 300)}`,
-        `${durationMs} ms`,
-    ];
-    return (0,report_text/* toPlainText */.bo)(fields.filter(Boolean).join(' | '));
-}
-
-// EXTERNAL MODULE: external "node:util"
-var external_node_util_ = __nccwpck_require__(7975);
-;// CONCATENATED MODULE: ./src/report/log.ts
-
-
-const COLORS = { success: 'green', warning: 'yellow', failure: 'red' };
-const CLEAR_LINE = '\r\x1b[K';
-class Log {
-    #stream;
-    #keepBackticks;
-    #statusLine = '';
-    constructor(stream, { keepBackticks = false } = {}) {
-        this.#stream = stream;
-        this.#keepBackticks = keepBackticks;
-    }
-    get #isTerminal() {
-        return this.#stream.isTTY === true && process.env.TERM !== 'dumb';
-    }
-    write(markdown, tone) {
-        this.writeVerbatim((0,report_text/* toPlainText */.bo)(markdown, { keepBackticks: this.#keepBackticks }), tone);
-    }
-    writeVerbatim(text, tone) {
-        const lines = text.split('\n').map(report_text/* toLogLine */.gD).join('\n');
-        const color = tone && this.#isTerminal && !process.env.NO_COLOR && COLORS[tone];
-        const styled = color ? (0,external_node_util_.styleText)(color, lines, { validateStream: false }) : lines;
-        this.#stream.write(`${this.#statusLine && CLEAR_LINE}${styled}\n${this.#statusLine}`);
-    }
-    writeTo(stream, line) {
-        if (this.#statusLine)
-            this.#stream.write(CLEAR_LINE);
-        stream.write(`${(0,report_text/* toLogLine */.gD)(line)}\n`);
-        if (this.#statusLine)
-            this.#stream.write(this.#statusLine);
-    }
-    writeTable({ header, rows }) {
-        const body = rows.map(({ cells }) => cells.map((cell) => (0,report_text/* toPlainText */.bo)(cell)));
-        const widths = header.map((title, column) => {
-            const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0));
-            return width && Math.max(width, title.length) + 2;
-        });
-        const align = (cells) => widths
-            .map((width, column) => (width ? cells[column]?.padEnd(width) : ''))
-            .join('')
-            .trimEnd();
-        this.writeVerbatim(align(header.map((title) => title.toUpperCase())));
-        for (const [index, cells] of body.entries())
-            this.writeVerbatim(align(cells), rows[index]?.tone);
-    }
-    setStatusLine(markdown) {
-        if (!this.#isTerminal || process.env.CI)
-            return;
-        this.#statusLine = (0,report_text/* toLogLine */.gD)((0,report_text/* toPlainText */.bo)(markdown)).slice(0, (this.#stream.columns || 80) - 1);
-        this.#stream.write(CLEAR_LINE + this.#statusLine);
-    }
-}
-
-// EXTERNAL MODULE: ./src/report/report.ts
-var report_report = __nccwpck_require__(8850);
-;// CONCATENATED MODULE: ./src/report/summary.ts
-
-
-const ICONS = { success: '✅', warning: '⚠️', failure: '❌' };
-const MAX_OPEN_ROWS = 10;
-const MAX_FAILING_ROWS = 5;
-function renderSummary(report, date) {
-    const { tone, headline, note, warning, table, advice, closing, timeline } = report;
-    const { inputWarnings = [], footer = [] } = report;
-    const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0;
-    const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-    const blocks = [
-        `## ${ICONS[tone]} ${headline}`,
-        note,
-        warning,
-        ...inputWarnings.map((line) => `${ICONS.warning} ${(0,report_text/* code */.aY)(line)}`),
-        table && (isLong ? renderFailingRows(table) : renderTable(table.header, table.rows)),
-        advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
-        (0,report_text/* toNumberedList */.SO)(advice),
-        closing,
-        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.header, table.rows)),
-        timeline && renderTimeline(timeline),
-        `<sub>${[time, ...footer, `htfifo-gate ${model/* VERSION */.xv}`].join(' · ')}</sub>`,
-    ];
-    return `${blocks.filter(Boolean).join('\n\n')}\n`;
-}
-function renderFailingRows({ header, failingRows }) {
-    if (failingRows.length === 0)
-        return '';
-    const hiddenCount = failingRows.length - MAX_FAILING_ROWS;
-    const table = renderTable(header, failingRows.slice(0, MAX_FAILING_ROWS));
-    return hiddenCount > 0 ? `${table}\n\nAnd ${hiddenCount} more in the full table below.` : table;
-}
-function renderTable(header, rows) {
-    const body = rows.map(({ tone, cells }) => cells.with(1, `${ICONS[tone]} ${cells[1]}`));
-    return [header, header.map(() => '---'), ...body]
-        .map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`)
-        .join('\n');
-}
-const escapeCell = (cell) => cell.replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
-const renderTimeline = ({ elapsedMs, entries }) => collapse(`Waited ${(0,report_text/* formatSeconds */.Xo)(elapsedMs)}`, entries.map((entry) => `- ${entry}`).join('\n'));
-const collapse = (title, content) => `<details><summary>${title}</summary>\n\n${content}\n\n</details>`;
-
-;// CONCATENATED MODULE: ./src/report/reporter.ts
-
-
-
-
-
-
-
-
-class Reporter {
-    log;
-    #invocation;
-    #isOnGitHub = Boolean(process.env.GITHUB_OUTPUT);
-    constructor(invocation) {
-        this.#invocation = invocation;
-        this.log = new Log(invocation.isJson ? process.stderr : process.stdout, {
-            keepBackticks: !invocation.isCli,
-        });
-    }
-    get #canUseCommands() {
-        return this.#isOnGitHub && !this.#invocation.isJson;
-    }
-    setOutput(name, value) {
-        const file = process.env.GITHUB_OUTPUT;
-        if (!file)
-            return;
-        (0,external_node_fs_.appendFileSync)(file, '');
-        core/* setOutput */.uH(name, value);
-    }
-    maskInput(name) {
-        const value = this.#isOnGitHub && !this.#invocation.isCli && core/* getInput */.V4(name);
-        if (value)
-            core/* setSecret */.Pq(value);
-    }
-    trace = (request) => {
-        if (!this.#invocation.isVerbose)
-            return;
-        const line = describeRequest(request);
-        if (this.#canUseCommands && !this.#invocation.isCli)
-            core/* debug */.Yz((0,report_text/* toLogLine */.gD)(line));
-        else
-            this.log.writeTo(process.stderr, `debug: ${line}`);
-    };
-    warn(warnings) {
-        for (const warning of warnings) {
-            if (this.#canUseCommands)
-                core/* warning */.$e((0,report_text/* toLogLine */.gD)(warning));
-            else
-                this.log.writeTo(process.stderr, `Warning: ${warning}`);
-        }
-    }
-    publish(report, log = this.#invocation.isJson ? undefined : this.log) {
-        if (log)
-            this.#writeLog(report, log);
-        const file = process.env.GITHUB_STEP_SUMMARY;
-        try {
-            if (file)
-                (0,external_node_fs_.appendFileSync)(file, renderSummary(report, new Date()));
-        }
-        catch (error) {
-            this.log.writeVerbatim(`Could not write the job summary: ${error}`);
-        }
-    }
-    publishError(error) {
-        const log = this.#invocation.isCli ? new Log(process.stderr) : this.log;
-        if (error instanceof Error && !(error instanceof model/* InputError */.dz))
-            log.writeVerbatim(`${error.stack}`);
-        const report = (0,report_report/* describeError */.Uc)(error, this.#invocation);
-        this.publish(report, log);
-        return report;
-    }
-    #writeLog({ tone, headline, note, warning, table, advice, closing }, log) {
-        if (table && !table.isLogged) {
-            log.writeTable(table);
-            log.write('');
-        }
-        log.write(headline, tone);
-        if (note)
-            log.write(note);
-        const body = [warning, (0,report_text/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
-        if (!body)
-            return;
-        if (this.#canUseCommands) {
-            const annotate = tone === 'failure' ? core/* error */.z3 : core/* warning */.$e;
-            const message = (0,report_text/* toPlainText */.bo)(body, { keepBackticks: !this.#invocation.isCli })
-                .split('\n')
-                .map(report_text/* toLogLine */.gD)
-                .join('\n');
-            annotate(message, { title: (0,report_text/* toLogLine */.gD)((0,report_text/* toPlainText */.bo)(headline)) });
-        }
-        else
-            log.write(`\n${body}`);
-    }
-}
-
-
-/***/ }),
-
-/***/ 9534:
+/***/ 5518:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   X: () => (/* binding */ STATUS),
 /* harmony export */   Z: () => (/* binding */ nowDown)
 /* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5655);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2888);
 
-const adjective = (label) => ({
-    label,
-    count: (count) => `${count} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(label)}`,
-    predicate: (count) => `${count === 1 ? 'is' : 'are'} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(label)}`,
-});
-const noun = (label, predicate) => ({
-    label,
-    count: (count) => `${count} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(label)}${count === 1 ? '' : 's'}`,
-    predicate: () => predicate,
-});
 const STATUS = {
-    ready: adjective('Ready'),
-    tooOld: adjective('Too old'),
-    missingCapability: adjective('Missing the capability'),
-    unhealthy: adjective('Unhealthy'),
-    down: adjective('Down'),
-    downOrRemoved: adjective('Down or removed'),
-    notResponding: adjective('Not responding'),
-    notServingSqs: adjective('Not serving SQS'),
-    unreachable: adjective('Unreachable'),
-    protocolError: noun('Protocol error', 'failed with a protocol error'),
-    httpError: noun('HTTP error', 'returned an HTTP error'),
-    invalidResponse: noun('Invalid response', 'returned an invalid response'),
-    membershipError: noun('Membership error', 'failed the membership check'),
+    ready: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)('Ready'),
+    tooOld: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)('Too old'),
+    missingCapability: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)('Missing the capability'),
+    unhealthy: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)('Unhealthy'),
+    down: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)('Down'),
+    downOrRemoved: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)('Down or removed'),
+    notResponding: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)('Not responding'),
+    notServingSqs: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)('Not serving SQS'),
+    unreachable: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)('Unreachable'),
+    protocolError: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .noun */ .jB)('Protocol error', 'failed with a protocol error'),
+    httpError: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .noun */ .jB)('HTTP error', 'returned an HTTP error'),
+    invalidResponse: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .noun */ .jB)('Invalid response', 'returned an invalid response'),
+    membershipError: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .noun */ .jB)('Membership error', 'failed the membership check'),
 };
 const nowDown = (earlier) => ({
-    ...adjective(`${earlier.label} and now down`),
+    ...(0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)(`${earlier.label} and now down`),
     predicate: (count) => count === 1
-        ? `was ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(earlier.label)} earlier in this run and is now down`
-        : `were ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(earlier.label)} earlier in this run and are now down`,
+        ? `was ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(earlier.label)} earlier in this run and is now down`
+        : `were ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(earlier.label)} earlier in this run and are now down`,
 });
 
 
 /***/ }),
 
-/***/ 5655:
+/***/ 2599:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   $z: () => (/* binding */ groupBy),
-/* harmony export */   SO: () => (/* binding */ toNumberedList),
+/* harmony export */   J: () => (/* binding */ warnAboutQueues),
+/* harmony export */   a: () => (/* binding */ explainQueues)
+/* harmony export */ });
+/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2996);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(3767);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2087);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8600);
+/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(9879);
+/* harmony import */ var _node_remediations_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7462);
+
+
+
+
+
+
+
+
+const warnAboutQueues = ({ queues }, context) => `The release can proceed because everything in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`;
+function explainQueues(verdict, context) {
+    const rule = `The gate tolerates a node that is down only if everything in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists as a partitioned queue.`;
+    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
+        if (state === 'partitioned')
+            return [];
+        const [{ node, failure }] = queues;
+        return MESSAGES[state]({
+            context,
+            rule,
+            queues: nameQueues(queues),
+            isOne: queues.length === 1,
+            opening: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node && failure ? ` The lookup on ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${describeLookupFailure(failure)}.` : ''}`,
+            body: failure?.body ?? '',
+            hasMajority: (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(verdict),
+        });
+    });
+}
+function describeLookupFailure(failure) {
+    const { statusCode, body = '' } = failure;
+    return statusCode ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .untrusted */ .bp)(`HTTP ${statusCode} ${body}`) : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_7__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFailure */ .Ic)(failure));
+}
+const nameQueues = (queues) => (0,_text_english_js__WEBPACK_IMPORTED_MODULE_7__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(name)));
+const QUORUM_LOST = 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
+const MESSAGES = {
+    missing: ({ context, queues, isOne, rule }) => `**${queues} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
+    'not-partitioned': ({ context, queues, isOne, rule }) => `**${queues} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
+    unauthorized: ({ context, opening }) => {
+        const names = context.isCli
+            ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
+            : 'the inputs `access-key-id` and `secret-access-key`';
+        return context.inputs.credentials
+            ? `${opening} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
+            : `${opening} elastickv requires authentication. Store a key from its \`--sqsCredentialsFile\` in two secrets, and pass them as ${names}.`;
+    },
+    unavailable: ({ context, opening, body, hasMajority }) => {
+        if (!hasMajority)
+            return `${opening} ${QUORUM_LOST}`;
+        if (body.includes('leader address not found'))
+            return `${opening} Without \`--raftSqsMap\`, only the leader can answer, and it didn't. Check that the leader serves SQS and is in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}, then try again.`;
+        return body.includes('leader')
+            ? `${opening} A leader election may still be under way. Try again in a minute, or set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'wait', '5m')}.`
+            : `${opening} Read the log of that node, and of any reverse proxy in front of it.`;
+    },
+    'unexpected-response': ({ context, opening }) => `${opening} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`,
+    'no-response': ({ context, opening, hasMajority }) => `${opening} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${(0,_node_remediations_js__WEBPACK_IMPORTED_MODULE_2__/* .suggestTimeout */ .QD)(context)}.` : QUORUM_LOST}`,
+    'not-queried': ({ opening }) => `${opening} No node is ready, so none was queried.`,
+};
+
+
+/***/ }),
+
+/***/ 6526:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   U: () => (/* binding */ describeError),
+/* harmony export */   i: () => (/* binding */ HOW_TO_RERUN)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2087);
+
+
+const HOW_TO_RERUN = 'After a fix, rerun this job. If you edited the workflow, start a new run instead, because a rerun uses the old file.';
+function describeError(error, { isCli }) {
+    if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .InputError */ .dz)
+        return {
+            tone: 'failure',
+            headline: 'Failed: invalid input, so no node was probed',
+            advice: error.errors.map((line) => (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(line)),
+            closing: isCli ? 'Run `htfifo-gate --help` for usage.' : HOW_TO_RERUN,
+        };
+    return {
+        tone: 'failure',
+        headline: 'Failed: htfifo-gate crashed',
+        advice: [
+            `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(`${error}`, 300)} is a bug in htfifo-gate ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .VERSION */ .xv}, and says nothing about your nodes. Please report it, with the stack trace from the log.`,
+        ],
+    };
+}
+
+
+/***/ }),
+
+/***/ 2888:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Al: () => (/* binding */ adjective),
 /* harmony export */   Vp: () => (/* binding */ joinItems),
-/* harmony export */   Xo: () => (/* binding */ formatSeconds),
 /* harmony export */   Zb: () => (/* binding */ upperFirst),
-/* harmony export */   a3: () => (/* binding */ formatDuration),
+/* harmony export */   jB: () => (/* binding */ noun),
+/* harmony export */   oZ: () => (/* binding */ lowerFirst)
+/* harmony export */ });
+function joinItems(items, limit = 5) {
+    const shown = items.length > limit ? [...items.slice(0, limit), `${items.length - limit} more`] : items;
+    return shown.length > 1 ? `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}` : shown.join('');
+}
+const lowerFirst = (text) => text.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase());
+const upperFirst = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+const adjective = (label) => ({
+    label,
+    count: (count) => `${count} ${lowerFirst(label)}`,
+    predicate: (count) => `${count === 1 ? 'is' : 'are'} ${lowerFirst(label)}`,
+});
+const noun = (label, predicate) => ({
+    label,
+    count: (count) => `${count} ${lowerFirst(label)}${count === 1 ? '' : 's'}`,
+    predicate: () => predicate,
+});
+
+
+/***/ }),
+
+/***/ 2087:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   SO: () => (/* binding */ toNumberedList),
 /* harmony export */   aY: () => (/* binding */ code),
 /* harmony export */   bo: () => (/* binding */ toPlainText),
 /* harmony export */   bp: () => (/* binding */ untrusted),
-/* harmony export */   gD: () => (/* binding */ toLogLine),
-/* harmony export */   oZ: () => (/* binding */ lowerFirst)
+/* harmony export */   gD: () => (/* binding */ toLogLine)
 /* harmony export */ });
 const toOneLine = (text) => text.replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, ' ');
 const toLogLine = (text) => toOneLine(text)
@@ -4559,30 +4525,172 @@ const toPlainText = (markdown, { keepBackticks = false } = {}) => markdown.repla
         return keepBackticks ? match : content;
     return label ? `${label}: ${url}` : '';
 });
-function joinItems(items, limit = 5) {
-    const shown = items.length > limit ? [...items.slice(0, limit), `${items.length - limit} more`] : items;
-    return shown.length > 1 ? `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}` : shown.join('');
-}
-const lowerFirst = (text) => text.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase());
-const upperFirst = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 const toNumberedList = (items) => items.map((item, index) => (items.length > 1 ? `${index + 1}. ${item}` : item)).join('\n');
+
+
+/***/ }),
+
+/***/ 8472:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   PZ: () => (/* binding */ nameMembers),
+/* harmony export */   db: () => (/* binding */ nameNodes),
+/* harmony export */   et: () => (/* binding */ nameNode),
+/* harmony export */   s$: () => (/* binding */ addressWithPort)
+/* harmony export */ });
+/* harmony import */ var _english_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2888);
+/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2087);
+
+
+function nameNode({ name, url }) {
+    const address = addressWithPort(url);
+    return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(name ? `${name} (${address})` : address, 150);
+}
+const nameNodes = (nodes) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)(nodes.map(nameNode));
+const nameMembers = (members, limit = 5) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)([...new Set(members.map(({ id, host }) => `${id} at ${host}`))].map(_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .untrusted */ .bp), limit);
+function addressWithPort({ protocol, hostname, port, pathname }) {
+    const defaultPort = protocol === 'https:' ? 443 : 80;
+    return `${hostname}:${port || defaultPort}${pathname}`.replace(/\/$/, '');
+}
+
+
+/***/ }),
+
+/***/ 7450:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   X: () => (/* binding */ formatSeconds),
+/* harmony export */   a: () => (/* binding */ formatDuration)
+/* harmony export */ });
 function formatDuration(ms) {
     if (ms % 1_000 !== 0)
         return `${ms}ms`;
     return ms > 0 && ms % 60_000 === 0 ? `${ms / 60_000}m` : `${ms / 1_000}s`;
 }
 const formatSeconds = (ms) => `${Math.round(ms / 1_000)} s`;
-function groupBy(items, keyOf) {
-    const groups = new Map();
-    for (const item of items) {
-        const key = keyOf(item);
-        const group = groups.get(key);
-        if (group)
-            group.push(item);
-        else
-            groups.set(key, [item]);
-    }
-    return groups;
+
+
+/***/ }),
+
+/***/ 8600:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   hF: () => (/* binding */ input),
+/* harmony export */   l7: () => (/* binding */ runbook)
+/* harmony export */ });
+/* unused harmony export RUNBOOK_SECTIONS */
+/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2087);
+
+function input({ isCli }, name, value) {
+    if (name === 'peers' && isCli)
+        return 'the node list';
+    const label = isCli ? `--${name}` : name;
+    return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(value ? `${label}${isCli ? '' : ':'} ${value}` : label);
+}
+const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
+    'a-node-is-too-old',
+    'a-node-is-down',
+    'restart-or-upgrade-nodes',
+    'a-node-is-not-in-the-cluster',
+    'elastickv-refuses-to-create-the-queue',
+    'a-queue-loses-or-repeats-messages',
+]));
+const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section})`;
+
+
+/***/ }),
+
+/***/ 4937:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  X: () => (/* binding */ describeVerdict)
+});
+
+// EXTERNAL MODULE: ./src/report/advice-list.ts
+var advice_list = __nccwpck_require__(7885);
+// EXTERNAL MODULE: ./src/report/advice-order.ts
+var advice_order = __nccwpck_require__(4269);
+// EXTERNAL MODULE: ./src/report/messages/cluster.ts
+var cluster = __nccwpck_require__(7737);
+// EXTERNAL MODULE: ./src/report/messages/headline.ts
+var headline = __nccwpck_require__(9819);
+// EXTERNAL MODULE: ./src/report/messages/queues.ts
+var queues = __nccwpck_require__(2599);
+// EXTERNAL MODULE: ./src/report/messages/run.ts
+var run = __nccwpck_require__(6526);
+// EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
+var node_descriptions = __nccwpck_require__(9879);
+// EXTERNAL MODULE: ./src/report/text/markdown.ts
+var markdown = __nccwpck_require__(2087);
+// EXTERNAL MODULE: ./src/report/text/names.ts
+var names = __nccwpck_require__(8472);
+;// CONCATENATED MODULE: ./src/report/node-table.ts
+
+
+
+function toRow(node, failureTone) {
+    const { health, failure, latencyMs, isListed } = node;
+    const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable';
+    const hasList = hasResponded && health.status !== 'malformed' && health.status !== 'http-error';
+    const capabilities = health.capabilities.length > 0 ? (0,markdown/* code */.aY)(health.capabilities.join(', '), 50) : 'none';
+    return {
+        tone: failure ? failureTone : 'success',
+        cells: [
+            (0,names/* nameNode */.et)(node) + (isListed ? '' : ' (discovered)'),
+            (0,node_descriptions/* statusOf */.c2)(node).label,
+            hasList ? capabilities : '',
+            hasResponded ? `${latencyMs} ms` : '',
+            (0,node_descriptions/* detailOf */.Rw)(node),
+        ],
+    };
+}
+
+// EXTERNAL MODULE: ./src/report/text/numbers.ts
+var numbers = __nccwpck_require__(7450);
+;// CONCATENATED MODULE: ./src/report/verdict-report.ts
+
+
+
+
+
+
+
+
+const TONES = {
+    passed: 'success',
+    'passed-with-warning': 'warning',
+    failed: 'failure',
+};
+function describeVerdict(verdict, context, timeline) {
+    const { outcome, nodes } = verdict;
+    const { capability, timeoutMs, waitMs, warnings } = context.inputs;
+    const tone = TONES[outcome];
+    return {
+        tone,
+        headline: (0,headline/* writeHeadline */.m)(verdict, capability),
+        note: (0,cluster/* describeScope */.OI)(verdict, context),
+        warning: outcome === 'passed-with-warning' ? (0,queues/* warnAboutQueues */.J)(verdict, context) : '',
+        table: {
+            header: ['Node', 'Status', 'Capabilities', 'Latency', 'Detail'],
+            rows: nodes.map((node) => toRow(node, tone)),
+            failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),
+        },
+        advice: (0,advice_list/* advise */.T)(verdict, context),
+        closing: outcome === 'failed' && !context.isCli ? run/* HOW_TO_RERUN */.i : '',
+        inputWarnings: warnings,
+        timeline,
+        footer: [
+            `timeout ${(0,numbers/* formatDuration */.a)(timeoutMs)}`,
+            ...(waitMs > 0 ? [`wait ${(0,numbers/* formatDuration */.a)(waitMs)}`] : []),
+            (0,cluster/* describeMembership */.wh)(verdict),
+        ],
+    };
 }
 
 

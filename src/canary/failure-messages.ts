@@ -1,7 +1,9 @@
-import { type Context, runbook } from '../report/context.ts'
-import { nameNode } from '../report/names.ts'
-import { adviseUpgrade, FLAG_CHANGE, suggestTimeout } from '../report/remediations.ts'
-import { code, formatDuration } from '../report/text.ts'
+import type { Context } from '../model.ts'
+import { adviseUpgrade, FLAG_CHANGE, suggestTimeout } from '../report/messages/node-remediations.ts'
+import { code } from '../report/text/markdown.ts'
+import { nameNode } from '../report/text/names.ts'
+import { formatDuration } from '../report/text/numbers.ts'
+import { runbook } from '../report/text/references.ts'
 import type { CanaryInputs, Failure, FailureCode } from './model.ts'
 
 /** The report context, with the canary's inputs. */

@@ -1,10 +1,10 @@
 import { createActionReader, invokedAsAction } from '../inputs/action.ts'
+import { readContext } from '../inputs/context.ts'
+import { trackProgress } from '../output/progress.ts'
+import { Publisher } from '../output/publisher.ts'
 import { pollCluster } from '../poll.ts'
 import { connectDirectly } from '../probe/http.ts'
-import { readContext } from '../report/context.ts'
-import { trackProgress } from '../report/progress.ts'
-import { describeVerdict } from '../report/report.ts'
-import { Reporter } from '../report/reporter.ts'
+import { describeVerdict } from '../report/verdict-report.ts'
 import { readCanaryInputs } from './inputs.ts'
 import { isProven } from './model.ts'
 import { describeResult, toGateRow, toLogEntry, toStepRow } from './report.ts'
@@ -14,20 +14,20 @@ import { runSteps } from './steps.ts'
 process.exitCode = 1
 
 const invocation = invokedAsAction()
-const reporter = new Reporter(invocation)
+const publisher = new Publisher(invocation)
 
 try {
-  reporter.maskInput('access-key-id')
-  reporter.maskInput('secret-access-key')
-  reporter.setOutput('proven', false)
+  publisher.maskInput('access-key-id')
+  publisher.maskInput('secret-access-key')
+  publisher.setOutput('proven', false)
   const inputs = readCanaryInputs(createActionReader())
-  reporter.warn(inputs.warnings)
+  publisher.warn(inputs.warnings)
 
   const context = { ...readContext(inputs, invocation), inputs }
   const leaderDeadline = performance.now() + inputs.waitMs
-  const progress = trackProgress(context, reporter.log)
+  const progress = trackProgress(context, publisher.log)
   // Like the canary's own calls, its gate bypasses the runner's proxy.
-  const network = { connect: connectDirectly, trace: reporter.trace }
+  const network = { connect: connectDirectly, trace: publisher.trace }
   const gate = await pollCluster(inputs, network, progress.onPoll)
   const timeline = progress.timeline()
 
@@ -37,19 +37,19 @@ try {
     const cancel = () => controller.abort()
     process.on('SIGINT', cancel).on('SIGTERM', cancel)
 
-    reporter.log.write(toLogEntry(toGateRow(gate, inputs)))
+    publisher.log.write(toLogEntry(toGateRow(gate, inputs)))
     const result = await runSteps(gate.nodes, inputs, {
       leaderDeadline,
       deletionRetryMs: 5_000, // An election takes 3 s, and the runner kills a canceled step after 10 s.
       signal: controller.signal,
-      onStep: (step) => reporter.log.write(toLogEntry(toStepRow(step, gate, inputs))),
+      onStep: (step) => publisher.log.write(toLogEntry(toStepRow(step, gate, inputs))),
     })
-    reporter.publish(describeResult(result, gate, context, timeline))
+    publisher.publish(describeResult(result, gate, context, timeline))
     if (isProven(result)) {
-      reporter.setOutput('proven', true)
+      publisher.setOutput('proven', true)
       process.exitCode = 0
     }
-  } else reporter.publish(describeVerdict(gate, context, timeline))
+  } else publisher.publish(describeVerdict(gate, context, timeline))
 } catch (error) {
-  reporter.publishError(error)
+  publisher.publishError(error)
 }

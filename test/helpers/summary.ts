@@ -1,5 +1,5 @@
-import { describeVerdict } from '../../src/report/report.ts'
-import { renderSummary } from '../../src/report/summary.ts'
+import { renderSummary } from '../../src/output/job-summary.ts'
+import { describeVerdict } from '../../src/report/verdict-report.ts'
 import { contextOf } from '../builders/inputs.ts'
 import { verdictOf } from '../builders/nodes.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { advise } from '../../src/report/advice.ts'
-import { CLUSTER_MESSAGES } from '../../src/report/cluster-messages.ts'
-import { REMEDIATIONS } from '../../src/report/remediations.ts'
+import { advise } from '../../src/report/advice-list.ts'
+import { CLUSTER_MESSAGES } from '../../src/report/messages/cluster.ts'
+import { REMEDIATIONS } from '../../src/report/messages/node-remediations.ts'
 import { contextOf } from '../builders/inputs.ts'
 import { DOWN, failing, listed, membersAt, OLD, verdictOf } from '../builders/nodes.ts'
 

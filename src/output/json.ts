@@ -1,8 +1,8 @@
 import { formatAddress, type Inputs, isReady, type Verdict } from '../model.ts'
-import { describeClusterFailure } from './cluster-messages.ts'
-import { describeFailure } from './failures.ts'
-import type { Report } from './report.ts'
-import { toPlainText } from './text.ts'
+import { describeClusterFailure } from '../report/messages/cluster.ts'
+import { describeFailure } from '../report/messages/node-descriptions.ts'
+import type { Report } from '../report/report.ts'
+import { toPlainText } from '../report/text/markdown.ts'
 
 /** The `report` output. Workflows interpolate it into shell commands, so its strings are inert. */
 export function toReportOutput(verdict: Verdict): string {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { toJsonDocument, toReportOutput } from '../../src/report/outputs.ts'
-import { describeVerdict } from '../../src/report/report.ts'
+import { toJsonDocument, toReportOutput } from '../../src/output/json.ts'
+import { describeVerdict } from '../../src/report/verdict-report.ts'
 import { contextOf } from '../builders/inputs.ts'
 import { DOWN, discovered, failing, listed, reporting, verdictOf } from '../builders/nodes.ts'
 

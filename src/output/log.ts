@@ -1,6 +1,6 @@
 import { styleText } from 'node:util'
-import type { Table, Tone } from './report.ts'
-import { toLogLine, toPlainText } from './text.ts'
+import type { Table, Tone } from '../report/report.ts'
+import { toLogLine, toPlainText } from '../report/text/markdown.ts'
 
 const COLORS = { success: 'green', warning: 'yellow', failure: 'red' } as const
 const CLEAR_LINE = '\r\x1b[K'

@@ -1,6 +1,7 @@
 import { VERSION } from '../model.ts'
-import type { Report, Row, Table, Timeline, Tone } from './report.ts'
-import { code, formatSeconds, toNumberedList } from './text.ts'
+import type { Report, Row, Table, Timeline, Tone } from '../report/report.ts'
+import { code, toNumberedList } from '../report/text/markdown.ts'
+import { formatSeconds } from '../report/text/numbers.ts'
 
 /** The icon for each tone. */
 export const ICONS: Record<Tone, string> = { success: '✅', warning: '⚠️', failure: '❌' }

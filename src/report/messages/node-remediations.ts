@@ -1,8 +1,9 @@
-import type { NodeFailureCode } from '../failure-kinds.ts'
-import type { RequiredNode } from '../model.ts'
-import { type Context, input, runbook } from './context.ts'
-import { addressWithPort, nameMembers } from './names.ts'
-import { code, formatDuration } from './text.ts'
+import type { NodeFailureCode } from '../../failure-kinds.ts'
+import type { Context, RequiredNode } from '../../model.ts'
+import { code } from '../text/markdown.ts'
+import { addressWithPort, nameMembers } from '../text/names.ts'
+import { formatDuration } from '../text/numbers.ts'
+import { input, runbook } from '../text/references.ts'
 
 /** One safe first step for the nodes that share a failure code. */
 type Remediation = (context: Context, nodes: RequiredNode[]) => string

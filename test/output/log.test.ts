@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { Log } from '../../src/report/log.ts'
+import { Log } from '../../src/output/log.ts'
 import { createStream } from '../fakes/stream.ts'
 
 afterEach(() => vi.unstubAllEnvs())

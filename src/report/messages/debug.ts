@@ -1,7 +1,7 @@
-import type { RequestTrace } from '../model.ts'
-import { describeFailure } from './failures.ts'
-import { nameMembers } from './names.ts'
-import { code, toPlainText } from './text.ts'
+import type { RequestTrace } from '../../model.ts'
+import { code, toPlainText } from '../text/markdown.ts'
+import { nameMembers } from '../text/names.ts'
+import { describeFailure } from './node-descriptions.ts'
 
 /** Describes a request and its outcome in one line. Headers, and so credentials, never appear. */
 export function describeRequest(request: RequestTrace): string {

@@ -1,5 +1,6 @@
-import type { ClusterNode, Member } from '../model.ts'
-import { code, joinItems, untrusted } from './text.ts'
+import type { ClusterNode, Member } from '../../model.ts'
+import { joinItems } from './english.ts'
+import { code, untrusted } from './markdown.ts'
 
 /** Names a node by the user's label, if any, and the address that was probed. */
 export function nameNode({ name, url }: ClusterNode): string {

@@ -1,8 +1,10 @@
-import type { NodeFailureCode } from '../failure-kinds.ts'
-import type { Failure, ProbeResult, RequiredNode } from '../model.ts'
-import { nameMembers } from './names.ts'
-import { nowDown, STATUS, type Status } from './statuses.ts'
-import { formatDuration, lowerFirst, untrusted } from './text.ts'
+import type { NodeFailureCode } from '../../failure-kinds.ts'
+import type { Failure, ProbeResult, RequiredNode } from '../../model.ts'
+import { lowerFirst, type Status } from '../text/english.ts'
+import { untrusted } from '../text/markdown.ts'
+import { nameMembers } from '../text/names.ts'
+import { formatDuration } from '../text/numbers.ts'
+import { nowDown, STATUS } from './node-statuses.ts'
 
 /** A failure's facts, formatted as inert Markdown. */
 interface MessageParameters {

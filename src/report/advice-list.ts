@@ -1,20 +1,15 @@
 import { kindOf } from '../failure-kinds.ts'
-import type { RequiredNode, Verdict } from '../model.ts'
-import { CLUSTER_MESSAGES, describeClusterFailure } from './cluster-messages.ts'
-import { type Context, input } from './context.ts'
-import { detailOf, statusOf } from './failures.ts'
-import { nameNodes } from './names.ts'
-import { explainQueues } from './queue-messages.ts'
-import { REMEDIATIONS } from './remediations.ts'
-import { formatDuration, groupBy, upperFirst } from './text.ts'
-
-const ORDER = Object.keys(REMEDIATIONS)
-
-/** Returns the failing nodes, in the order in which to deal with them. */
-export function sortFailing(nodes: RequiredNode[]): RequiredNode[] {
-  const rankOf = ({ failure }: RequiredNode) => ORDER.indexOf(failure?.code ?? '')
-  return nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b))
-}
+import type { Context, RequiredNode, Verdict } from '../model.ts'
+import { sortFailing } from './advice-order.ts'
+import { groupBy } from './group-by.ts'
+import { CLUSTER_MESSAGES, describeClusterFailure } from './messages/cluster.ts'
+import { detailOf, statusOf } from './messages/node-descriptions.ts'
+import { REMEDIATIONS } from './messages/node-remediations.ts'
+import { explainQueues } from './messages/queues.ts'
+import { upperFirst } from './text/english.ts'
+import { nameNodes } from './text/names.ts'
+import { formatDuration } from './text/numbers.ts'
+import { input } from './text/references.ts'
 
 /** Says what to do, in order. Each item names the nodes, what was observed, and one safe first step. */
 export function advise(verdict: Verdict, context: Context): string[] {

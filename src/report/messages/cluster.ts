@@ -1,8 +1,8 @@
-import { type ClusterFailureCode, kindOf } from '../failure-kinds.ts'
-import { type Evaluation, type Failure, MAX_WAVES } from '../model.ts'
-import { isLoopback } from '../policy/identity.ts'
-import { type Context, input } from './context.ts'
-import { nameMembers, nameNodes } from './names.ts'
+import { type ClusterFailureCode, kindOf } from '../../failure-kinds.ts'
+import { type Context, type Evaluation, type Failure, MAX_WAVES } from '../../model.ts'
+import { isLoopback } from '../../policy/identity.ts'
+import { nameMembers, nameNodes } from '../text/names.ts'
+import { input } from '../text/references.ts'
 
 interface ClusterMessage {
   /** A lowercase clause for the headline and the advice. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { code, toLogLine, toPlainText, untrusted } from '../../src/report/text.ts'
+import { code, toLogLine, toPlainText, untrusted } from '../../src/report/text/markdown.ts'
 
 test.each([
   ['a\r\n::error::b\u2028c', 'a ::error::b c'],

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { Log } from '../../src/report/log.ts'
-import { trackProgress } from '../../src/report/progress.ts'
+import { Log } from '../../src/output/log.ts'
+import { trackProgress } from '../../src/output/progress.ts'
 import { contextOf } from '../builders/inputs.ts'
 import { DOWN, discovered, listed, OLD, reporting, verdictOf } from '../builders/nodes.ts'
 import { createStream } from '../fakes/stream.ts'

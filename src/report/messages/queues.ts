@@ -1,10 +1,12 @@
-import type { Failure, Queue, QueueState, Verdict } from '../model.ts'
-import { hasMajority } from '../policy/queues.ts'
-import { type Context, input } from './context.ts'
-import { describeFailure } from './failures.ts'
-import { nameNode } from './names.ts'
-import { suggestTimeout } from './remediations.ts'
-import { code, groupBy, joinItems, lowerFirst, untrusted } from './text.ts'
+import type { Context, Failure, Queue, QueueState, Verdict } from '../../model.ts'
+import { hasMajority } from '../../policy/queues.ts'
+import { groupBy } from '../group-by.ts'
+import { joinItems, lowerFirst } from '../text/english.ts'
+import { code, untrusted } from '../text/markdown.ts'
+import { nameNode } from '../text/names.ts'
+import { input } from '../text/references.ts'
+import { describeFailure } from './node-descriptions.ts'
+import { suggestTimeout } from './node-remediations.ts'
 
 /** The warning on a pass that relies on `queues`. */
 export const warnAboutQueues = ({ queues }: Verdict, context: Context): string =>

@@ -1,9 +1,10 @@
-import { isReady, type RequiredNode, type Verdict } from '../model.ts'
-import { sortFailing } from './advice.ts'
-import { CLUSTER_MESSAGES } from './cluster-messages.ts'
-import { statusOf } from './failures.ts'
-import { nameNode } from './names.ts'
-import { groupBy, joinItems } from './text.ts'
+import { isReady, type RequiredNode, type Verdict } from '../../model.ts'
+import { sortFailing } from '../advice-order.ts'
+import { groupBy } from '../group-by.ts'
+import { joinItems } from '../text/english.ts'
+import { nameNode } from '../text/names.ts'
+import { CLUSTER_MESSAGES } from './cluster.ts'
+import { statusOf } from './node-descriptions.ts'
 
 /** States the result in one line, such as "Failed: 2 of 3 nodes ready for … (1 down)". */
 export function writeHeadline(verdict: Verdict, capability: string): string {

@@ -1,14 +1,15 @@
 import { appendFileSync } from 'node:fs'
 import * as core from '@actions/core'
 import { InputError, type Invocation, type RequestTrace } from '../model.ts'
-import { describeRequest } from './debug.ts'
+import { describeRequest } from '../report/messages/debug.ts'
+import { describeError } from '../report/messages/run.ts'
+import type { Report } from '../report/report.ts'
+import { toLogLine, toNumberedList, toPlainText } from '../report/text/markdown.ts'
+import { renderSummary } from './job-summary.ts'
 import { Log } from './log.ts'
-import { describeError, type Report } from './report.ts'
-import { renderSummary } from './summary.ts'
-import { toLogLine, toNumberedList, toPlainText } from './text.ts'
 
 /** Everything a run writes: the log, annotations, step outputs and the job summary. */
-export class Reporter {
+export class Publisher {
   /** Goes to stderr with `--json`, which reserves stdout for the document. */
   readonly log: Log
   readonly #invocation: Invocation

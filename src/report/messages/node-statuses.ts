@@ -1,26 +1,4 @@
-import { lowerFirst } from './text.ts'
-
-/** The name of a node's state, inflected for each place where it appears. */
-export interface Status {
-  /** For tables and the log: "Too old". */
-  label: string
-  /** For the headline: "2 too old". */
-  count: (count: number) => string
-  /** To follow node names: "are too old". */
-  predicate: (count: number) => string
-}
-
-const adjective = (label: string): Status => ({
-  label,
-  count: (count) => `${count} ${lowerFirst(label)}`,
-  predicate: (count) => `${count === 1 ? 'is' : 'are'} ${lowerFirst(label)}`,
-})
-
-const noun = (label: string, predicate: string): Status => ({
-  label,
-  count: (count) => `${count} ${lowerFirst(label)}${count === 1 ? '' : 's'}`,
-  predicate: () => predicate,
-})
+import { adjective, lowerFirst, noun, type Status } from '../text/english.ts'
 
 /** Every state that a node can be shown in. */
 export const STATUS = {

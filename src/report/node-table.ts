@@ -1,0 +1,24 @@
+import type { RequiredNode } from '../model.ts'
+import { detailOf, statusOf } from './messages/node-descriptions.ts'
+import type { Row, Tone } from './report.ts'
+import { code } from './text/markdown.ts'
+import { nameNode } from './text/names.ts'
+
+/** A node's row in the table. */
+export function toRow(node: RequiredNode, failureTone: Tone): Row {
+  const { health, failure, latencyMs, isListed } = node
+  const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable'
+  const hasList = hasResponded && health.status !== 'malformed' && health.status !== 'http-error'
+  const capabilities =
+    health.capabilities.length > 0 ? code(health.capabilities.join(', '), 50) : 'none'
+  return {
+    tone: failure ? failureTone : 'success',
+    cells: [
+      nameNode(node) + (isListed ? '' : ' (discovered)'),
+      statusOf(node).label,
+      hasList ? capabilities : '',
+      hasResponded ? `${latencyMs} ms` : '',
+      detailOf(node),
+    ],
+  }
+}

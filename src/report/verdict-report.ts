@@ -1,0 +1,43 @@
+import type { Context, Verdict } from '../model.ts'
+import { advise } from './advice-list.ts'
+import { sortFailing } from './advice-order.ts'
+import { describeMembership, describeScope } from './messages/cluster.ts'
+import { writeHeadline } from './messages/headline.ts'
+import { warnAboutQueues } from './messages/queues.ts'
+import { HOW_TO_RERUN } from './messages/run.ts'
+import { toRow } from './node-table.ts'
+import type { Report, Timeline, Tone } from './report.ts'
+import { formatDuration } from './text/numbers.ts'
+
+const TONES: Record<Verdict['outcome'], Tone> = {
+  passed: 'success',
+  'passed-with-warning': 'warning',
+  failed: 'failure',
+}
+
+/** Builds the report of a finished poll. */
+export function describeVerdict(verdict: Verdict, context: Context, timeline?: Timeline): Report {
+  const { outcome, nodes } = verdict
+  const { capability, timeoutMs, waitMs, warnings } = context.inputs
+  const tone = TONES[outcome]
+  return {
+    tone,
+    headline: writeHeadline(verdict, capability),
+    note: describeScope(verdict, context),
+    warning: outcome === 'passed-with-warning' ? warnAboutQueues(verdict, context) : '',
+    table: {
+      header: ['Node', 'Status', 'Capabilities', 'Latency', 'Detail'],
+      rows: nodes.map((node) => toRow(node, tone)),
+      failingRows: sortFailing(nodes).map((node) => toRow(node, tone)),
+    },
+    advice: advise(verdict, context),
+    closing: outcome === 'failed' && !context.isCli ? HOW_TO_RERUN : '',
+    inputWarnings: warnings,
+    timeline,
+    footer: [
+      `timeout ${formatDuration(timeoutMs)}`,
+      ...(waitMs > 0 ? [`wait ${formatDuration(waitMs)}`] : []),
+      describeMembership(verdict),
+    ],
+  }
+}
