@@ -26763,8 +26763,8 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6262);
 /* harmony import */ var _output_publisher_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9476);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7427);
-/* harmony import */ var _probe_http_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7440);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(3878);
+/* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
 /* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(922);
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(4137);
@@ -26793,7 +26793,7 @@ try {
     const context = { ...(0,_inputs_context_js__WEBPACK_IMPORTED_MODULE_10__/* .readContext */ .y)(inputs, invocation), inputs };
     const leaderDeadline = performance.now() + inputs.waitMs;
     const progress = (0,_output_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .trackProgress */ .Z)(context, publisher.log);
-    const network = { connect: _probe_http_js__WEBPACK_IMPORTED_MODULE_4__/* .connectDirectly */ .F9, trace: publisher.trace };
+    const network = { connect: _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__/* .connectDirectly */ .F, trace: publisher.trace };
     const gate = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_3__/* .pollCluster */ .C)(inputs, network, progress.onPoll);
     const timeline = progress.timeline();
     if (gate.outcome === 'passed') {
@@ -27775,7 +27775,7 @@ const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_
 
 /***/ }),
 
-/***/ 7427:
+/***/ 3878:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -27898,6 +27898,7 @@ function remember(history, probed, required) {
     return { memberLists, notReady };
 }
 const keysOf = (node) => [node.url.href, (0,identity/* endpointOf */.X5)(node)];
+const reportsNotReady = ({ health, earlierNotReady }) => (0,failure_kinds/* kindOf */.I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
 
 // EXTERNAL MODULE: ./src/policy/queues.ts
 var policy_queues = __nccwpck_require__(2996);
@@ -28007,7 +28008,7 @@ function createDiagnosis(required, cluster) {
     };
 }
 
-;// CONCATENATED MODULE: ./src/policy/required-nodes.ts
+;// CONCATENATED MODULE: ./src/policy/discovery-status.ts
 
 
 
@@ -28019,6 +28020,11 @@ function classifyDiscovery(probed, cluster, mode) {
     const areMembersRoutable = probed.some((node) => node.isListed ? cluster.hosts.has((0,identity/* hostOf */.w4)(node)) : runsElastickv(node));
     return areMembersRoutable || mode === 'strict' ? 'members' : 'count-only';
 }
+const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotReady(node) || node.latestMembers.length > 0;
+
+;// CONCATENATED MODULE: ./src/policy/required-nodes.ts
+
+
 function findRequiredNodes(probed, discovery) {
     const required = probed.filter(({ isListed }) => isListed);
     if (discovery !== 'members')
@@ -28036,10 +28042,9 @@ function findRequiredNodes(probed, discovery) {
     }
     return required;
 }
-const reportsNotReady = ({ health, earlierNotReady }) => (0,failure_kinds/* kindOf */.I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
-const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotReady(node) || node.latestMembers.length > 0;
 
 ;// CONCATENATED MODULE: ./src/policy/verdict.ts
+
 
 
 
@@ -29783,6 +29788,76 @@ const toTimeoutFailure = (hasConnected, timeoutMs) => ({
 
 /***/ }),
 
+/***/ 7865:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   F: () => (/* binding */ connectDirectly)
+/* harmony export */ });
+/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8474);
+/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_events__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7067);
+/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__nccwpck_require__.n(node_http__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4708);
+/* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__nccwpck_require__.n(node_https__WEBPACK_IMPORTED_MODULE_2__);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(182);
+/* harmony import */ var _deadline_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(4304);
+/* harmony import */ var _dns_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9257);
+/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(835);
+/* harmony import */ var _http_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7440);
+
+
+
+
+
+
+
+
+const connectDirectly = (node) => {
+    const client = node.url.protocol === 'https:' ? (node_https__WEBPACK_IMPORTED_MODULE_2___default()) : (node_http__WEBPACK_IMPORTED_MODULE_1___default());
+    const agent = new client.Agent({ keepAlive: true });
+    let isResolving = false;
+    const lookup = (name, options, callback) => {
+        isResolving = true;
+        const resolve = (0,_model_js__WEBPACK_IMPORTED_MODULE_3__/* .isBehindReverseProxy */ .jI)(node) ? _dns_js__WEBPACK_IMPORTED_MODULE_4__/* .lookupAnyHost */ .jr : _dns_js__WEBPACK_IMPORTED_MODULE_4__/* .lookupSingleHost */ .Dh;
+        resolve(name, options, (...result) => {
+            isResolving = false;
+            callback(...result);
+        });
+    };
+    async function send({ method, url, headers, body }, { signal, timeoutMs }) {
+        const request = client.request(url, { method, headers, agent, lookup, signal });
+        let hasConnected = false;
+        request.once('socket', (socket) => {
+            hasConnected = !socket.connecting;
+            if (!hasConnected)
+                socket.once('connect', () => {
+                    hasConnected = true;
+                });
+        });
+        try {
+            return await readResponse(request.end(body));
+        }
+        catch (error) {
+            if (!signal.aborted)
+                throw error;
+            throw new _errors_js__WEBPACK_IMPORTED_MODULE_5__/* .ProbeError */ .B(isResolving ? { code: 'dns-error', timeoutMs } : (0,_deadline_js__WEBPACK_IMPORTED_MODULE_7__/* .toTimeoutFailure */ .P)(hasConnected, timeoutMs));
+        }
+    }
+    return { send, close: () => agent.destroy() };
+};
+async function readResponse(request) {
+    const events = [(0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'response'), (0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'upgrade')];
+    const [response, socket] = (await Promise.race(events));
+    socket?.destroy();
+    const { statusCode = 0, headers } = response;
+    const body = socket ? Buffer.alloc(0) : await (0,_http_js__WEBPACK_IMPORTED_MODULE_6__/* .readBody */ .x8)(response);
+    return { statusCode, location: headers.location, body, mayBeFromProxy: false };
+}
+
+
+/***/ }),
+
 /***/ 9257:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
@@ -29878,81 +29953,24 @@ function classifyError(error) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   F9: () => (/* binding */ connectDirectly),
 /* harmony export */   Pf: () => (/* binding */ fieldsOf),
 /* harmony export */   Xy: () => (/* binding */ parseJsonFields),
 /* harmony export */   YK: () => (/* binding */ MAX_BODY_BYTES),
-/* harmony export */   cv: () => (/* binding */ exchange)
+/* harmony export */   cv: () => (/* binding */ exchange),
+/* harmony export */   x8: () => (/* binding */ readBody)
 /* harmony export */ });
-/* unused harmony export readBody */
-/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8474);
-/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_events__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7067);
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__nccwpck_require__.n(node_http__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4708);
-/* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__nccwpck_require__.n(node_https__WEBPACK_IMPORTED_MODULE_2__);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(182);
-/* harmony import */ var _deadline_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(4304);
-/* harmony import */ var _dns_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9257);
-/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(835);
-
-
-
-
-
-
+/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(835);
 
 const MAX_BODY_BYTES = 1_024;
 async function exchange(connection, request, deadline) {
     const headers = { ...request.headers, 'user-agent': 'htfifo-gate' };
-    const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .classifyError */ .f)(error) }));
+    const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .classifyError */ .f)(error) }));
     await new Promise((resolve) => process.nextTick(resolve));
     const startedAt = performance.now();
     const result = await pending;
     const { method, url } = request;
     const durationMs = Math.round(performance.now() - startedAt);
     return { method, url: url.href, proxy: connection.proxy, durationMs, ...result };
-}
-const connectDirectly = (node) => {
-    const client = node.url.protocol === 'https:' ? (node_https__WEBPACK_IMPORTED_MODULE_2___default()) : (node_http__WEBPACK_IMPORTED_MODULE_1___default());
-    const agent = new client.Agent({ keepAlive: true });
-    let isResolving = false;
-    const lookup = (name, options, callback) => {
-        isResolving = true;
-        const resolve = (0,_model_js__WEBPACK_IMPORTED_MODULE_3__/* .isBehindReverseProxy */ .jI)(node) ? _dns_js__WEBPACK_IMPORTED_MODULE_4__/* .lookupAnyHost */ .jr : _dns_js__WEBPACK_IMPORTED_MODULE_4__/* .lookupSingleHost */ .Dh;
-        resolve(name, options, (...result) => {
-            isResolving = false;
-            callback(...result);
-        });
-    };
-    async function send({ method, url, headers, body }, { signal, timeoutMs }) {
-        const request = client.request(url, { method, headers, agent, lookup, signal });
-        let hasConnected = false;
-        request.once('socket', (socket) => {
-            hasConnected = !socket.connecting;
-            if (!hasConnected)
-                socket.once('connect', () => {
-                    hasConnected = true;
-                });
-        });
-        try {
-            return await readResponse(request.end(body));
-        }
-        catch (error) {
-            if (!signal.aborted)
-                throw error;
-            throw new _errors_js__WEBPACK_IMPORTED_MODULE_5__/* .ProbeError */ .B(isResolving ? { code: 'dns-error', timeoutMs } : (0,_deadline_js__WEBPACK_IMPORTED_MODULE_6__/* .toTimeoutFailure */ .P)(hasConnected, timeoutMs));
-        }
-    }
-    return { send, close: () => agent.destroy() };
-};
-async function readResponse(request) {
-    const events = [(0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'response'), (0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'upgrade')];
-    const [response, socket] = (await Promise.race(events));
-    socket?.destroy();
-    const { statusCode = 0, headers } = response;
-    const body = socket ? Buffer.alloc(0) : await readBody(response);
-    return { statusCode, location: headers.location, body, mayBeFromProxy: false };
 }
 async function readBody(stream) {
     let body = Buffer.alloc(0);

@@ -563,8 +563,8 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _output_json_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7711);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(6262);
 /* harmony import */ var _output_publisher_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(1317);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(844);
-/* harmony import */ var _probe_proxy_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(510);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(6763);
+/* harmony import */ var _probe_transport_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(1970);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(4937);
 
 
@@ -594,7 +594,7 @@ publisher.setOutput('report', '[]');
 const inputs = cli ? cli.readInputs() : (0,_inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__/* .readInputs */ .Ko)((0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .createActionReader */ .Q)());
 publisher.warn(inputs.warnings);
 const context = (0,_inputs_context_js__WEBPACK_IMPORTED_MODULE_9__/* .readContext */ .y)(inputs, invocation);
-const network = { connect: await (0,_probe_proxy_js__WEBPACK_IMPORTED_MODULE_7__/* .loadTransport */ .s)(), trace: publisher.trace };
+const network = { connect: await (0,_probe_transport_js__WEBPACK_IMPORTED_MODULE_7__/* .loadTransport */ .s)(), trace: publisher.trace };
 const progress = (0,_output_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .trackProgress */ .Z)(context, publisher.log);
 const verdict = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_6__/* .pollCluster */ .C)(inputs, network, progress.onPoll);
 const report = (0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_8__/* .describeVerdict */ .X)(verdict, context, progress.timeline());
@@ -1487,7 +1487,7 @@ const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_
 
 /***/ }),
 
-/***/ 844:
+/***/ 6763:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -1610,6 +1610,7 @@ function remember(history, probed, required) {
     return { memberLists, notReady };
 }
 const keysOf = (node) => [node.url.href, (0,identity/* endpointOf */.X5)(node)];
+const reportsNotReady = ({ health, earlierNotReady }) => (0,failure_kinds/* kindOf */.I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
 
 // EXTERNAL MODULE: ./src/policy/queues.ts
 var policy_queues = __nccwpck_require__(2996);
@@ -1719,7 +1720,7 @@ function createDiagnosis(required, cluster) {
     };
 }
 
-;// CONCATENATED MODULE: ./src/policy/required-nodes.ts
+;// CONCATENATED MODULE: ./src/policy/discovery-status.ts
 
 
 
@@ -1731,6 +1732,11 @@ function classifyDiscovery(probed, cluster, mode) {
     const areMembersRoutable = probed.some((node) => node.isListed ? cluster.hosts.has((0,identity/* hostOf */.w4)(node)) : runsElastickv(node));
     return areMembersRoutable || mode === 'strict' ? 'members' : 'count-only';
 }
+const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotReady(node) || node.latestMembers.length > 0;
+
+;// CONCATENATED MODULE: ./src/policy/required-nodes.ts
+
+
 function findRequiredNodes(probed, discovery) {
     const required = probed.filter(({ isListed }) => isListed);
     if (discovery !== 'members')
@@ -1748,10 +1754,9 @@ function findRequiredNodes(probed, discovery) {
     }
     return required;
 }
-const reportsNotReady = ({ health, earlierNotReady }) => (0,failure_kinds/* kindOf */.I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
-const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotReady(node) || node.latestMembers.length > 0;
 
 ;// CONCATENATED MODULE: ./src/policy/verdict.ts
+
 
 
 
@@ -1798,8 +1803,8 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 var dns = __nccwpck_require__(7817);
 // EXTERNAL MODULE: ./src/probe/deadline.ts
 var deadline = __nccwpck_require__(4304);
-// EXTERNAL MODULE: ./src/probe/http.ts + 1 modules
-var http = __nccwpck_require__(3647);
+// EXTERNAL MODULE: ./src/probe/http.ts
+var http = __nccwpck_require__(7440);
 // EXTERNAL MODULE: ./src/probe/http-status.ts
 var http_status = __nccwpck_require__(6319);
 ;// CONCATENATED MODULE: ./src/probe/health.ts
@@ -3592,95 +3597,28 @@ function codeOf({ statusCode, location = '', body, mayBeFromProxy, }) {
 
 /***/ }),
 
-/***/ 3647:
+/***/ 7440:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  YK: () => (/* binding */ MAX_BODY_BYTES),
-  F9: () => (/* binding */ connectDirectly),
-  cv: () => (/* binding */ exchange),
-  Pf: () => (/* binding */ fieldsOf),
-  Xy: () => (/* binding */ parseJsonFields),
-  x8: () => (/* binding */ readBody)
-});
-
-// EXTERNAL MODULE: external "node:events"
-var external_node_events_ = __nccwpck_require__(8474);
-// EXTERNAL MODULE: external "node:http"
-var external_node_http_ = __nccwpck_require__(7067);
-var external_node_http_default = /*#__PURE__*/__nccwpck_require__.n(external_node_http_);
-;// CONCATENATED MODULE: external "node:https"
-const external_node_https_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:https");
-var external_node_https_default = /*#__PURE__*/__nccwpck_require__.n(external_node_https_namespaceObject);
-// EXTERNAL MODULE: ./src/model.ts
-var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/probe/deadline.ts
-var deadline = __nccwpck_require__(4304);
-// EXTERNAL MODULE: ./src/probe/dns.ts
-var dns = __nccwpck_require__(7817);
-// EXTERNAL MODULE: ./src/probe/errors.ts
-var errors = __nccwpck_require__(835);
-;// CONCATENATED MODULE: ./src/probe/http.ts
-
-
-
-
-
-
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Pf: () => (/* binding */ fieldsOf),
+/* harmony export */   Xy: () => (/* binding */ parseJsonFields),
+/* harmony export */   YK: () => (/* binding */ MAX_BODY_BYTES),
+/* harmony export */   cv: () => (/* binding */ exchange),
+/* harmony export */   x8: () => (/* binding */ readBody)
+/* harmony export */ });
+/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(835);
 
 const MAX_BODY_BYTES = 1_024;
 async function exchange(connection, request, deadline) {
     const headers = { ...request.headers, 'user-agent': 'htfifo-gate' };
-    const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,errors/* classifyError */.f)(error) }));
+    const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .classifyError */ .f)(error) }));
     await new Promise((resolve) => process.nextTick(resolve));
     const startedAt = performance.now();
     const result = await pending;
     const { method, url } = request;
     const durationMs = Math.round(performance.now() - startedAt);
     return { method, url: url.href, proxy: connection.proxy, durationMs, ...result };
-}
-const connectDirectly = (node) => {
-    const client = node.url.protocol === 'https:' ? (external_node_https_default()) : (external_node_http_default());
-    const agent = new client.Agent({ keepAlive: true });
-    let isResolving = false;
-    const lookup = (name, options, callback) => {
-        isResolving = true;
-        const resolve = (0,model/* isBehindReverseProxy */.jI)(node) ? dns/* lookupAnyHost */.jr : dns/* lookupSingleHost */.Dh;
-        resolve(name, options, (...result) => {
-            isResolving = false;
-            callback(...result);
-        });
-    };
-    async function send({ method, url, headers, body }, { signal, timeoutMs }) {
-        const request = client.request(url, { method, headers, agent, lookup, signal });
-        let hasConnected = false;
-        request.once('socket', (socket) => {
-            hasConnected = !socket.connecting;
-            if (!hasConnected)
-                socket.once('connect', () => {
-                    hasConnected = true;
-                });
-        });
-        try {
-            return await readResponse(request.end(body));
-        }
-        catch (error) {
-            if (!signal.aborted)
-                throw error;
-            throw new errors/* ProbeError */.B(isResolving ? { code: 'dns-error', timeoutMs } : (0,deadline/* toTimeoutFailure */.P)(hasConnected, timeoutMs));
-        }
-    }
-    return { send, close: () => agent.destroy() };
-};
-async function readResponse(request) {
-    const events = [(0,external_node_events_.once)(request, 'response'), (0,external_node_events_.once)(request, 'upgrade')];
-    const [response, socket] = (await Promise.race(events));
-    socket?.destroy();
-    const { statusCode = 0, headers } = response;
-    const body = socket ? Buffer.alloc(0) : await readBody(response);
-    return { statusCode, location: headers.location, body, mayBeFromProxy: false };
 }
 async function readBody(stream) {
     let body = Buffer.alloc(0);
@@ -3704,7 +3642,7 @@ const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 
 /***/ }),
 
-/***/ 510:
+/***/ 1970:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -3804,42 +3742,81 @@ class DecodedURL extends URL {
     }
 }
 //# sourceMappingURL=proxy.js.map
+// EXTERNAL MODULE: external "node:events"
+var external_node_events_ = __nccwpck_require__(8474);
+// EXTERNAL MODULE: external "node:http"
+var external_node_http_ = __nccwpck_require__(7067);
+var external_node_http_default = /*#__PURE__*/__nccwpck_require__.n(external_node_http_);
+;// CONCATENATED MODULE: external "node:https"
+const external_node_https_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:https");
+var external_node_https_default = /*#__PURE__*/__nccwpck_require__.n(external_node_https_namespaceObject);
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/probe/deadline.ts
+var deadline = __nccwpck_require__(4304);
+// EXTERNAL MODULE: ./src/probe/dns.ts
+var dns = __nccwpck_require__(7817);
 // EXTERNAL MODULE: ./src/probe/errors.ts
 var errors = __nccwpck_require__(835);
-// EXTERNAL MODULE: ./src/probe/http.ts + 1 modules
-var http = __nccwpck_require__(3647);
+// EXTERNAL MODULE: ./src/probe/http.ts
+var http = __nccwpck_require__(7440);
+;// CONCATENATED MODULE: ./src/probe/direct.ts
+
+
+
+
+
+
+
+
+const connectDirectly = (node) => {
+    const client = node.url.protocol === 'https:' ? (external_node_https_default()) : (external_node_http_default());
+    const agent = new client.Agent({ keepAlive: true });
+    let isResolving = false;
+    const lookup = (name, options, callback) => {
+        isResolving = true;
+        const resolve = (0,model/* isBehindReverseProxy */.jI)(node) ? dns/* lookupAnyHost */.jr : dns/* lookupSingleHost */.Dh;
+        resolve(name, options, (...result) => {
+            isResolving = false;
+            callback(...result);
+        });
+    };
+    async function send({ method, url, headers, body }, { signal, timeoutMs }) {
+        const request = client.request(url, { method, headers, agent, lookup, signal });
+        let hasConnected = false;
+        request.once('socket', (socket) => {
+            hasConnected = !socket.connecting;
+            if (!hasConnected)
+                socket.once('connect', () => {
+                    hasConnected = true;
+                });
+        });
+        try {
+            return await readResponse(request.end(body));
+        }
+        catch (error) {
+            if (!signal.aborted)
+                throw error;
+            throw new errors/* ProbeError */.B(isResolving ? { code: 'dns-error', timeoutMs } : (0,deadline/* toTimeoutFailure */.P)(hasConnected, timeoutMs));
+        }
+    }
+    return { send, close: () => agent.destroy() };
+};
+async function readResponse(request) {
+    const events = [(0,external_node_events_.once)(request, 'response'), (0,external_node_events_.once)(request, 'upgrade')];
+    const [response, socket] = (await Promise.race(events));
+    socket?.destroy();
+    const { statusCode = 0, headers } = response;
+    const body = socket ? Buffer.alloc(0) : await (0,http/* readBody */.x8)(response);
+    return { statusCode, location: headers.location, body, mayBeFromProxy: false };
+}
+
 // EXTERNAL MODULE: ./src/probe/http-status.ts
 var http_status = __nccwpck_require__(6319);
 ;// CONCATENATED MODULE: ./src/probe/proxy.ts
 
 
 
-
-async function loadTransport() {
-    const hasProxy = Object.keys(process.env).some((name) => /^https?_proxy$/i.test(name));
-    if (!hasProxy)
-        return http/* connectDirectly */.F9;
-    const undici = await __nccwpck_require__.e(/* import() */ 752).then(__nccwpck_require__.t.bind(__nccwpck_require__, 6752, 19));
-    return (node) => {
-        try {
-            const proxy = findProxy(node.url);
-            return proxy ? connectThroughProxy(undici, proxy) : (0,http/* connectDirectly */.F9)(node);
-        }
-        catch (error) {
-            const failure = new errors/* ProbeError */.B({ ...(0,errors/* classifyError */.f)(error), code: 'proxy-error' });
-            return { send: () => Promise.reject(failure), close: () => undefined };
-        }
-    };
-}
-function findProxy(url) {
-    const setting = getProxyUrl(url)?.href;
-    if (!setting)
-        return undefined;
-    const proxy = new URL(setting.includes('://') ? setting : `http://${setting}`);
-    if (/^https?:$/.test(proxy.protocol))
-        return proxy;
-    throw new Error(`${proxy.protocol}// is not supported, only http:// and https://`);
-}
 function connectThroughProxy({ ProxyAgent, request }, proxy) {
     const controller = new AbortController();
     const dispatcher = new ProxyAgent({
@@ -3886,6 +3863,37 @@ function classifyProxyError(error, { signal, timeoutMs }) {
         code: isUpstream ? 'proxy-upstream-error' : 'proxy-error',
         ...(statusCode > 0 && { statusCode }),
     };
+}
+
+;// CONCATENATED MODULE: ./src/probe/transport.ts
+
+
+
+
+async function loadTransport() {
+    const hasProxy = Object.keys(process.env).some((name) => /^https?_proxy$/i.test(name));
+    if (!hasProxy)
+        return connectDirectly;
+    const undici = await __nccwpck_require__.e(/* import() */ 752).then(__nccwpck_require__.t.bind(__nccwpck_require__, 6752, 19));
+    return (node) => {
+        try {
+            const proxy = findProxy(node.url);
+            return proxy ? connectThroughProxy(undici, proxy) : connectDirectly(node);
+        }
+        catch (error) {
+            const failure = new errors/* ProbeError */.B({ ...(0,errors/* classifyError */.f)(error), code: 'proxy-error' });
+            return { send: () => Promise.reject(failure), close: () => undefined };
+        }
+    };
+}
+function findProxy(url) {
+    const setting = getProxyUrl(url)?.href;
+    if (!setting)
+        return undefined;
+    const proxy = new URL(setting.includes('://') ? setting : `http://${setting}`);
+    if (/^https?:$/.test(proxy.protocol))
+        return proxy;
+    throw new Error(`${proxy.protocol}// is not supported, only http:// and https://`);
 }
 
 

@@ -45,3 +45,7 @@ export function remember(
 
 /** Between polls, a name can move to another address, and an address can get another name. */
 const keysOf = (node: ProbeResult): string[] => [node.url.href, endpointOf(node)]
+
+/** A node that reported not ready is presumed to stay so until it is seen ready. */
+export const reportsNotReady = ({ health, earlierNotReady }: Observation): boolean =>
+  kindOf(health.failure) === 'not-ready' || earlierNotReady !== undefined

@@ -1,21 +1,6 @@
-import { kindOf } from '../failure-kinds.ts'
-import { type DiscoveryStatus, isReady, type Observation, type RaftMode } from '../model.ts'
+import type { DiscoveryStatus, Observation } from '../model.ts'
+import { reportsNotReady } from './history.ts'
 import { hostOf } from './identity.ts'
-import type { ClusterMembers } from './members.ts'
-
-/** Decides whether the reported members can be probed from the runner, or only counted. */
-export function classifyDiscovery(
-  probed: Observation[],
-  cluster: ClusterMembers,
-  mode: RaftMode,
-): DiscoveryStatus {
-  if (mode === 'off') return 'off'
-  if (cluster.members.length === 0) return 'unavailable'
-  const areMembersRoutable = probed.some((node) =>
-    node.isListed ? cluster.hosts.has(hostOf(node)) : runsElastickv(node),
-  )
-  return areMembersRoutable || mode === 'strict' ? 'members' : 'count-only'
-}
 
 /**
  * Returns the listed nodes, followed by the discovered ones. A member on a host that is already
@@ -40,10 +25,3 @@ export function findRequiredNodes(
   }
   return required
 }
-
-/** A node that reported not ready is presumed to stay so until it is seen ready. */
-const reportsNotReady = ({ health, earlierNotReady }: Observation): boolean =>
-  kindOf(health.failure) === 'not-ready' || earlierNotReady !== undefined
-
-const runsElastickv = (node: Observation): boolean =>
-  isReady(node) || reportsNotReady(node) || node.latestMembers.length > 0

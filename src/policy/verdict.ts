@@ -11,8 +11,9 @@ import { createAgreementCheck } from './agreement.ts'
 import { checkCoverage } from './coverage.ts'
 import { createDiagnosis } from './diagnosis.ts'
 import { checkLimits } from './discovery.ts'
+import { classifyDiscovery } from './discovery-status.ts'
 import { findRaftIds, mergeMembers } from './members.ts'
-import { classifyDiscovery, findRequiredNodes } from './required-nodes.ts'
+import { findRequiredNodes } from './required-nodes.ts'
 
 /** Works out which nodes are required, and what is wrong with each of them or with the cluster. */
 export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {

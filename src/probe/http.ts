@@ -1,17 +1,7 @@
-import { once } from 'node:events'
-import http from 'node:http'
-import https from 'node:https'
-import type { LookupFunction } from 'node:net'
 import type { Readable } from 'node:stream'
-import {
-  type ClusterNode,
-  type Failure,
-  isBehindReverseProxy,
-  type RequestTrace,
-} from '../model.ts'
-import { type Deadline, toTimeoutFailure } from './deadline.ts'
-import { lookupAnyHost, lookupSingleHost } from './dns.ts'
-import { classifyError, ProbeError } from './errors.ts'
+import type { ClusterNode, Failure, RequestTrace } from '../model.ts'
+import type { Deadline } from './deadline.ts'
+import { classifyError } from './errors.ts'
 
 /** A request to a node. */
 export interface HttpRequest {
@@ -75,55 +65,6 @@ export async function exchange(
   const { method, url } = request
   const durationMs = Math.round(performance.now() - startedAt)
   return { method, url: url.href, proxy: connection.proxy, durationMs, ...result }
-}
-
-/** Connects to the node itself, ignoring the runner's proxy. */
-export const connectDirectly: Connect = (node) => {
-  const client = node.url.protocol === 'https:' ? https : http
-  const agent = new client.Agent({ keepAlive: true })
-  let isResolving = false
-  const lookup: LookupFunction = (name, options, callback) => {
-    isResolving = true
-    const resolve = isBehindReverseProxy(node) ? lookupAnyHost : lookupSingleHost
-    resolve(name, options, (...result) => {
-      isResolving = false
-      callback(...result)
-    })
-  }
-
-  async function send(
-    { method, url, headers, body }: HttpRequest,
-    { signal, timeoutMs }: Deadline,
-  ) {
-    const request = client.request(url, { method, headers, agent, lookup, signal })
-    let hasConnected = false
-    request.once('socket', (socket) => {
-      hasConnected = !socket.connecting
-      if (!hasConnected)
-        socket.once('connect', () => {
-          hasConnected = true
-        })
-    })
-    try {
-      return await readResponse(request.end(body))
-    } catch (error) {
-      if (!signal.aborted) throw error
-      throw new ProbeError(
-        isResolving ? { code: 'dns-error', timeoutMs } : toTimeoutFailure(hasConnected, timeoutMs),
-      )
-    }
-  }
-  return { send, close: () => agent.destroy() }
-}
-
-async function readResponse(request: http.ClientRequest): Promise<HttpResponse> {
-  // HTTP 101 emits `upgrade` instead of `response`, and hands over the socket.
-  const events = [once(request, 'response'), once(request, 'upgrade')]
-  const [response, socket] = (await Promise.race(events)) as [http.IncomingMessage, Readable?]
-  socket?.destroy()
-  const { statusCode = 0, headers } = response
-  const body = socket ? Buffer.alloc(0) : await readBody(response)
-  return { statusCode, location: headers.location, body, mayBeFromProxy: false }
 }
 
 /** Reads a body, and stops as soon as it exceeds `MAX_BODY_BYTES`. */

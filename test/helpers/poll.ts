@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest'
 import { toReportOutput } from '../../src/output/json.ts'
 import { pollCluster } from '../../src/poll.ts'
-import { connectDirectly } from '../../src/probe/http.ts'
+import { connectDirectly } from '../../src/probe/direct.ts'
 import { inputsOf } from '../builders/inputs.ts'
 import { startFirewall } from '../fakes/firewall.ts'
 
