@@ -499,9 +499,9 @@ function DoublyLinkedNode(key, val) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   B: () => (/* binding */ FAILURE_KINDS),
 /* harmony export */   I: () => (/* binding */ kindOf)
 /* harmony export */ });
-/* unused harmony export FAILURE_KINDS */
 const NODE_FAILURE_KINDS = {
     'too-old': 'not-ready',
     'too-old-image': 'not-ready',
@@ -3973,9 +3973,21 @@ function suggestWait({ outcome, nodes }, context) {
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   j: () => (/* binding */ sortFailing)
 /* harmony export */ });
-/* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7462);
+/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
 
-const ORDER = Object.keys(_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_0__/* .REMEDIATIONS */ .bs);
+const codesOf = (kind) => Object.entries(_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .FAILURE_KINDS */ .B).flatMap(([code, other]) => (other === kind ? code : []));
+const ORDER = [
+    'membership-mismatch',
+    'unhealthy',
+    'down-after-not-ready',
+    'not-a-member',
+    ...codesOf('outage'),
+    'too-old',
+    'too-old-image',
+    ...codesOf('configuration'),
+    'missing-capability',
+    'raft-unavailable',
+];
 function sortFailing(nodes) {
     const rankOf = ({ failure }) => ORDER.indexOf(failure?.code ?? '');
     return nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b));

@@ -1,7 +1,26 @@
+import { FAILURE_KINDS, type FailureKind } from '../failure-kinds.ts'
 import type { RequiredNode } from '../model.ts'
-import { REMEDIATIONS } from './messages/node-remediations.ts'
 
-const ORDER = Object.keys(REMEDIATIONS)
+const codesOf = (kind: FailureKind): string[] =>
+  Object.entries(FAILURE_KINDS).flatMap(([code, other]) => (other === kind ? code : []))
+
+/** The order in which to act. It is a safety rule: following the advice from the top does no harm. */
+const ORDER = [
+  // What any restart can make worse.
+  'membership-mismatch',
+  'unhealthy',
+  // Outages, because no other node may restart until they are over. First, those with a caveat.
+  'down-after-not-ready',
+  'not-a-member',
+  ...codesOf('outage'),
+  // Upgrades.
+  'too-old',
+  'too-old-image',
+  // The gate's own configuration.
+  ...codesOf('configuration'),
+  'missing-capability',
+  'raft-unavailable',
+]
 
 /** Returns the failing nodes, in the order in which to deal with them. */
 export function sortFailing(nodes: RequiredNode[]): RequiredNode[] {

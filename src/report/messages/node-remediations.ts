@@ -62,11 +62,7 @@ const bypassProxy: Remediation = (context, nodes) => {
   return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`
 }
 
-/**
- * In the order in which to act, so that following the advice from the top does no harm: what may
- * lose messages, then outages (no other node may restart before those are fixed), then upgrades,
- * then the gate's own configuration.
- */
+/** The first step for each failure. `advice-order.ts` decides which comes first. */
 export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'membership-mismatch': (context) =>
     `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
