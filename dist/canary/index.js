@@ -27048,14 +27048,15 @@ const STEP_TITLES = {
     delete: 'delete the queue',
     finish: 'finish',
 };
-const toGateRow = (gate, { capability }) => ({
-    tone: 'success',
-    cells: ['Check the nodes', 'Passed', (0,headline/* summarize */.e)(gate, capability)],
+const toRow = (tone, title, detail) => ({
+    tone,
+    cells: { Step: title, Status: tone === 'success' ? 'Passed' : 'Failed', Detail: detail },
 });
+const toGateRow = (gate, { capability }) => toRow('success', 'Check the nodes', (0,headline/* summarize */.e)(gate, capability));
 function toStepRow({ name, failure }, gate, inputs) {
     const title = (0,english/* upperFirst */.Zb)(STEP_TITLES[name]);
     if (failure)
-        return { tone: 'failure', cells: [title, 'Failed', describeFailure(failure, inputs)] };
+        return toRow('failure', title, describeFailure(failure, inputs));
     const queue = (0,markdown/* code */.aY)(inputs.queue);
     const messageCount = (0,operations/* createMessages */.RY)(inputs.partitions).length;
     const details = {
@@ -27067,9 +27068,9 @@ function toStepRow({ name, failure }, gate, inputs) {
         delete: `No ${queue} remains`,
         finish: '',
     };
-    return { tone: 'success', cells: [title, 'Passed', details[name]] };
+    return toRow('success', title, details[name]);
 }
-const toLogEntry = ({ tone, cells: [title, , detail] }) => `${job_summary/* ICONS */.Z[tone]} ${title}: ${detail}`;
+const toLogEntry = ({ tone, cells }) => `${job_summary/* ICONS */.Z[tone]} ${cells.Step}: ${cells.Detail}`;
 function describeResult(result, gate, context, timeline) {
     const { inputs } = context;
     const rows = [
@@ -27077,7 +27078,7 @@ function describeResult(result, gate, context, timeline) {
         ...result.steps.map((step) => toStepRow(step, gate, inputs)),
     ];
     const common = {
-        table: { header: ['Step', 'Status', 'Detail'], rows, failingRows: [], isLogged: true },
+        table: { rows, failingRows: [], isLogged: true },
         inputWarnings: inputs.warnings,
         timeline,
         footer: [`timeout ${(0,numbers/* formatDuration */.a)(inputs.timeoutMs)}`, (0,cluster/* describeMembership */.wh)(gate)],
@@ -27376,25 +27377,26 @@ function renderSummary(report, date) {
         note,
         warning,
         ...inputWarnings.map((line) => `${ICONS.warning} ${(0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(line)}`),
-        table && (isLong ? renderFailingRows(table) : renderTable(table.header, table.rows)),
+        table && (isLong ? renderFailingRows(table) : renderTable(table.rows)),
         advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
         (0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .toNumberedList */ .SO)(advice),
         closing,
-        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.header, table.rows)),
+        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.rows)),
         timeline && renderTimeline(timeline),
         `<sub>${[time, ...footer, `htfifo-gate ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .VERSION */ .xv}`].join(' · ')}</sub>`,
     ];
     return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
-function renderFailingRows({ header, failingRows }) {
+function renderFailingRows({ failingRows }) {
     if (failingRows.length === 0)
         return '';
     const hiddenCount = failingRows.length - MAX_FAILING_ROWS;
-    const table = renderTable(header, failingRows.slice(0, MAX_FAILING_ROWS));
+    const table = renderTable(failingRows.slice(0, MAX_FAILING_ROWS));
     return hiddenCount > 0 ? `${table}\n\nAnd ${hiddenCount} more in the full table below.` : table;
 }
-function renderTable(header, rows) {
-    const body = rows.map(({ tone, cells }) => cells.with(1, `${ICONS[tone]} ${cells[1]}`));
+function renderTable(rows) {
+    const header = Object.keys(rows[0]?.cells ?? {});
+    const body = rows.map(({ tone, cells }) => Object.values({ ...cells, Status: `${ICONS[tone]} ${cells.Status}` }));
     return [header, header.map(() => '---'), ...body]
         .map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`)
         .join('\n');
@@ -27596,8 +27598,9 @@ class Log {
         if (this.#statusLine)
             this.#stream.write(this.#statusLine);
     }
-    writeTable({ header, rows }) {
-        const body = rows.map(({ cells }) => cells.map((cell) => (0,text_markdown/* toPlainText */.bo)(cell)));
+    writeTable({ rows }) {
+        const header = Object.keys(rows[0]?.cells ?? {});
+        const body = rows.map(({ cells }) => Object.values(cells).map((cell) => (0,text_markdown/* toPlainText */.bo)(cell)));
         const widths = header.map((title, column) => {
             const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0));
             return width && Math.max(width, title.length) + 2;
@@ -30757,13 +30760,13 @@ function toRow(node, failureTone) {
     const capabilities = health.capabilities.length > 0 ? (0,markdown/* code */.aY)(health.capabilities.join(', '), 50) : 'none';
     return {
         tone: failure ? failureTone : 'success',
-        cells: [
-            (0,names/* nameNode */.et)(node) + (isListed ? '' : ' (discovered)'),
-            (0,node_descriptions/* statusOf */.c2)(node).label,
-            hasList ? capabilities : '',
-            hasResponded ? `${latencyMs} ms` : '',
-            (0,node_descriptions/* detailOf */.Rw)(node),
-        ],
+        cells: {
+            Node: (0,names/* nameNode */.et)(node) + (isListed ? '' : ' (discovered)'),
+            Status: (0,node_descriptions/* statusOf */.c2)(node).label,
+            Capabilities: hasList ? capabilities : '',
+            Latency: hasResponded ? `${latencyMs} ms` : '',
+            Detail: (0,node_descriptions/* detailOf */.Rw)(node),
+        },
     };
 }
 
@@ -30793,7 +30796,6 @@ function describeVerdict(verdict, context, timeline) {
         note: (0,cluster/* describeScope */.OI)(verdict, context),
         warning: outcome === 'passed-with-warning' ? (0,queues/* warnAboutQueues */.J)(verdict, context) : '',
         table: {
-            header: ['Node', 'Status', 'Capabilities', 'Latency', 'Detail'],
             rows: nodes.map((node) => toRow(node, tone)),
             failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),
         },

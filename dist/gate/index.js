@@ -1247,25 +1247,26 @@ function renderSummary(report, date) {
         note,
         warning,
         ...inputWarnings.map((line) => `${ICONS.warning} ${(0,text_markdown/* code */.aY)(line)}`),
-        table && (isLong ? renderFailingRows(table) : renderTable(table.header, table.rows)),
+        table && (isLong ? renderFailingRows(table) : renderTable(table.rows)),
         advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
         (0,text_markdown/* toNumberedList */.SO)(advice),
         closing,
-        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.header, table.rows)),
+        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.rows)),
         timeline && renderTimeline(timeline),
         `<sub>${[time, ...footer, `htfifo-gate ${model/* VERSION */.xv}`].join(' · ')}</sub>`,
     ];
     return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
-function renderFailingRows({ header, failingRows }) {
+function renderFailingRows({ failingRows }) {
     if (failingRows.length === 0)
         return '';
     const hiddenCount = failingRows.length - MAX_FAILING_ROWS;
-    const table = renderTable(header, failingRows.slice(0, MAX_FAILING_ROWS));
+    const table = renderTable(failingRows.slice(0, MAX_FAILING_ROWS));
     return hiddenCount > 0 ? `${table}\n\nAnd ${hiddenCount} more in the full table below.` : table;
 }
-function renderTable(header, rows) {
-    const body = rows.map(({ tone, cells }) => cells.with(1, `${ICONS[tone]} ${cells[1]}`));
+function renderTable(rows) {
+    const header = Object.keys(rows[0]?.cells ?? {});
+    const body = rows.map(({ tone, cells }) => Object.values({ ...cells, Status: `${ICONS[tone]} ${cells.Status}` }));
     return [header, header.map(() => '---'), ...body]
         .map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`)
         .join('\n');
@@ -1308,8 +1309,9 @@ class Log {
         if (this.#statusLine)
             this.#stream.write(this.#statusLine);
     }
-    writeTable({ header, rows }) {
-        const body = rows.map(({ cells }) => cells.map((cell) => (0,text_markdown/* toPlainText */.bo)(cell)));
+    writeTable({ rows }) {
+        const header = Object.keys(rows[0]?.cells ?? {});
+        const body = rows.map(({ cells }) => Object.values(cells).map((cell) => (0,text_markdown/* toPlainText */.bo)(cell)));
         const widths = header.map((title, column) => {
             const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0));
             return width && Math.max(width, title.length) + 2;
@@ -4661,13 +4663,13 @@ function toRow(node, failureTone) {
     const capabilities = health.capabilities.length > 0 ? (0,markdown/* code */.aY)(health.capabilities.join(', '), 50) : 'none';
     return {
         tone: failure ? failureTone : 'success',
-        cells: [
-            (0,names/* nameNode */.et)(node) + (isListed ? '' : ' (discovered)'),
-            (0,node_descriptions/* statusOf */.c2)(node).label,
-            hasList ? capabilities : '',
-            hasResponded ? `${latencyMs} ms` : '',
-            (0,node_descriptions/* detailOf */.Rw)(node),
-        ],
+        cells: {
+            Node: (0,names/* nameNode */.et)(node) + (isListed ? '' : ' (discovered)'),
+            Status: (0,node_descriptions/* statusOf */.c2)(node).label,
+            Capabilities: hasList ? capabilities : '',
+            Latency: hasResponded ? `${latencyMs} ms` : '',
+            Detail: (0,node_descriptions/* detailOf */.Rw)(node),
+        },
     };
 }
 
@@ -4697,7 +4699,6 @@ function describeVerdict(verdict, context, timeline) {
         note: (0,cluster/* describeScope */.OI)(verdict, context),
         warning: outcome === 'passed-with-warning' ? (0,queues/* warnAboutQueues */.J)(verdict, context) : '',
         table: {
-            header: ['Node', 'Status', 'Capabilities', 'Latency', 'Detail'],
             rows: nodes.map((node) => toRow(node, tone)),
             failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),
         },

@@ -3,7 +3,7 @@ import { ICONS } from '../output/job-summary.ts'
 import { describeMembership, describeScope } from '../report/messages/cluster.ts'
 import { summarize } from '../report/messages/headline.ts'
 import { HOW_TO_RERUN } from '../report/messages/run.ts'
-import type { Report, Row, Timeline } from '../report/report.ts'
+import type { Report, Row, Timeline, Tone } from '../report/report.ts'
 import { upperFirst } from '../report/text/english.ts'
 import { code } from '../report/text/markdown.ts'
 import { nameNodes } from '../report/text/names.ts'
@@ -29,17 +29,19 @@ const STEP_TITLES: Record<StepName, string> = {
   finish: 'finish',
 }
 
-/** The first row: the gate that precedes the steps. */
-export const toGateRow = (gate: Verdict, { capability }: CanaryInputs): Row => ({
-  tone: 'success',
-  cells: ['Check the nodes', 'Passed', summarize(gate, capability)],
+const toRow = (tone: Tone, title: string, detail: string): Row => ({
+  tone,
+  cells: { Step: title, Status: tone === 'success' ? 'Passed' : 'Failed', Detail: detail },
 })
+
+/** The first row: the gate that precedes the steps. */
+export const toGateRow = (gate: Verdict, { capability }: CanaryInputs): Row =>
+  toRow('success', 'Check the nodes', summarize(gate, capability))
 
 /** A step's row in the table. */
 export function toStepRow({ name, failure }: Step, gate: Verdict, inputs: CanaryInputs): Row {
   const title = upperFirst(STEP_TITLES[name])
-  if (failure)
-    return { tone: 'failure', cells: [title, 'Failed', describeFailure(failure, inputs)] }
+  if (failure) return toRow('failure', title, describeFailure(failure, inputs))
 
   const queue = code(inputs.queue)
   const messageCount = createMessages(inputs.partitions).length
@@ -52,12 +54,12 @@ export function toStepRow({ name, failure }: Step, gate: Verdict, inputs: Canary
     delete: `No ${queue} remains`,
     finish: '',
   }
-  return { tone: 'success', cells: [title, 'Passed', details[name]] }
+  return toRow('success', title, details[name])
 }
 
 /** A row as a line of the log. */
-export const toLogEntry = ({ tone, cells: [title, , detail] }: Row): string =>
-  `${ICONS[tone]} ${title}: ${detail}`
+export const toLogEntry = ({ tone, cells }: Row): string =>
+  `${ICONS[tone]} ${cells.Step}: ${cells.Detail}`
 
 /** Builds the report of a run that got past the gate. */
 export function describeResult(
@@ -72,7 +74,7 @@ export function describeResult(
     ...result.steps.map((step) => toStepRow(step, gate, inputs)),
   ]
   const common: Partial<Report> = {
-    table: { header: ['Step', 'Status', 'Detail'], rows, failingRows: [], isLogged: true },
+    table: { rows, failingRows: [], isLogged: true },
     inputWarnings: inputs.warnings,
     timeline,
     footer: [`timeout ${formatDuration(inputs.timeoutMs)}`, describeMembership(gate)],

@@ -21,26 +21,29 @@ export function renderSummary(report: Report, date: Date): string {
     note,
     warning,
     ...inputWarnings.map((line) => `${ICONS.warning} ${code(line)}`),
-    table && (isLong ? renderFailingRows(table) : renderTable(table.header, table.rows)),
+    table && (isLong ? renderFailingRows(table) : renderTable(table.rows)),
     advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
     toNumberedList(advice),
     closing,
-    isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.header, table.rows)),
+    isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.rows)),
     timeline && renderTimeline(timeline),
     `<sub>${[time, ...footer, `htfifo-gate ${VERSION}`].join(' · ')}</sub>`,
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`
 }
 
-function renderFailingRows({ header, failingRows }: Table): string {
+function renderFailingRows({ failingRows }: Table): string {
   if (failingRows.length === 0) return ''
   const hiddenCount = failingRows.length - MAX_FAILING_ROWS
-  const table = renderTable(header, failingRows.slice(0, MAX_FAILING_ROWS))
+  const table = renderTable(failingRows.slice(0, MAX_FAILING_ROWS))
   return hiddenCount > 0 ? `${table}\n\nAnd ${hiddenCount} more in the full table below.` : table
 }
 
-function renderTable(header: string[], rows: Row[]): string {
-  const body = rows.map(({ tone, cells }) => cells.with(1, `${ICONS[tone]} ${cells[1]}`))
+function renderTable(rows: Row[]): string {
+  const header = Object.keys(rows[0]?.cells ?? {})
+  const body = rows.map(({ tone, cells }) =>
+    Object.values({ ...cells, Status: `${ICONS[tone]} ${cells.Status}` }),
+  )
   return [header, header.map(() => '---'), ...body]
     .map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`)
     .join('\n')

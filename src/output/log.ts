@@ -41,8 +41,9 @@ export class Log {
   }
 
   /** Writes a table with aligned columns, leaving out those that are empty. */
-  writeTable({ header, rows }: Table): void {
-    const body = rows.map(({ cells }) => cells.map((cell) => toPlainText(cell)))
+  writeTable({ rows }: Table): void {
+    const header = Object.keys(rows[0]?.cells ?? {})
+    const body = rows.map(({ cells }) => Object.values(cells).map((cell) => toPlainText(cell)))
     const widths = header.map((title, column) => {
       const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0))
       return width && Math.max(width, title.length) + 2

@@ -13,12 +13,12 @@ export function toRow(node: RequiredNode, failureTone: Tone): Row {
     health.capabilities.length > 0 ? code(health.capabilities.join(', '), 50) : 'none'
   return {
     tone: failure ? failureTone : 'success',
-    cells: [
-      nameNode(node) + (isListed ? '' : ' (discovered)'),
-      statusOf(node).label,
-      hasList ? capabilities : '',
-      hasResponded ? `${latencyMs} ms` : '',
-      detailOf(node),
-    ],
+    cells: {
+      Node: nameNode(node) + (isListed ? '' : ' (discovered)'),
+      Status: statusOf(node).label,
+      Capabilities: hasList ? capabilities : '',
+      Latency: hasResponded ? `${latencyMs} ms` : '',
+      Detail: detailOf(node),
+    },
   }
 }

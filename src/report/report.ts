@@ -21,9 +21,8 @@ export interface Report {
   footer?: string[]
 }
 
-/** A table whose second column is a status. */
+/** A table. Its rows all have the same columns. */
 export interface Table {
-  header: string[]
   rows: Row[]
   /** The rows that need attention, most urgent first. */
   failingRows: Row[]
@@ -34,7 +33,8 @@ export interface Table {
 /** A row, and the tone of its status. */
 export interface Row {
   tone: Tone
-  cells: string[]
+  /** By column title, from left to right. */
+  cells: { Status: string } & Record<string, string>
 }
 
 /** The state changes during `wait`. */

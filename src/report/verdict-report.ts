@@ -26,7 +26,6 @@ export function describeVerdict(verdict: Verdict, context: Context, timeline?: T
     note: describeScope(verdict, context),
     warning: outcome === 'passed-with-warning' ? warnAboutQueues(verdict, context) : '',
     table: {
-      header: ['Node', 'Status', 'Capabilities', 'Latency', 'Detail'],
       rows: nodes.map((node) => toRow(node, tone)),
       failingRows: sortFailing(nodes).map((node) => toRow(node, tone)),
     },
