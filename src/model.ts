@@ -12,6 +12,15 @@ export const MAX_QUEUES = 1_000
 /** The most waves of probes in one poll: the listed nodes, then two rounds of discovered ones. */
 export const MAX_WAVES = 3
 
+/** The largest response body that the gate accepts. Those it needs from elastickv are far smaller. */
+export const MAX_BODY_BYTES = 1_024
+
+/** Fits `MAX_NODES` members whose ID and host both have the maximum length of a DNS name. */
+export const MAX_MEMBER_LIST_BYTES = 2 ** 20
+
+/** The port on which elastickv serves SQS by convention. */
+export const USUAL_SQS_PORT = '9324'
+
 /** A node to probe. */
 export interface ClusterNode {
   /** The label in `n1=kv01`, or empty. */

@@ -663,6 +663,8 @@ __nccwpck_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: readSharedInputs
 
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
 // EXTERNAL MODULE: ./src/inputs/reader.ts
 var reader = __nccwpck_require__(9066);
 ;// CONCATENATED MODULE: ./src/inputs/duration.ts
@@ -699,8 +701,6 @@ function parseTimeout(text) {
     throw new reader/* InvalidValue */.h6(`found ${(0,reader/* quote */.hD)(text)}, expected at least 1ms`);
 }
 
-// EXTERNAL MODULE: ./src/model.ts
-var model = __nccwpck_require__(182);
 ;// CONCATENATED MODULE: ./src/inputs/list.ts
 
 function parseList(text, warn) {
@@ -887,11 +887,12 @@ const lastPathSegment = (item) => QUEUE_URL.exec(item)?.[1] ?? item;
 
 
 
+
 const DEFAULTS = {
     timeout: '3s',
     wait: '0s',
     region: 'us-east-1',
-    'default-port': '9324',
+    'default-port': model/* USUAL_SQS_PORT */.Ls,
     capability: 'htfifo',
 };
 function readInputs(reader) {
@@ -997,10 +998,13 @@ function expectMatch(text, pattern, expected) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Ls: () => (/* binding */ USUAL_SQS_PORT),
 /* harmony export */   M: () => (/* binding */ MAX_QUEUES),
 /* harmony export */   M0: () => (/* binding */ formatAddress),
 /* harmony export */   Wq: () => (/* binding */ MAX_WAVES),
+/* harmony export */   YK: () => (/* binding */ MAX_BODY_BYTES),
 /* harmony export */   dz: () => (/* binding */ InputError),
+/* harmony export */   fF: () => (/* binding */ MAX_MEMBER_LIST_BYTES),
 /* harmony export */   i_: () => (/* binding */ isReady),
 /* harmony export */   jI: () => (/* binding */ isBehindReverseProxy),
 /* harmony export */   nm: () => (/* binding */ MAX_NODES),
@@ -1010,6 +1014,9 @@ const VERSION = '1.0.0';
 const MAX_NODES = 1_000;
 const MAX_QUEUES = 1_000;
 const MAX_WAVES = 3;
+const MAX_BODY_BYTES = 1_024;
+const MAX_MEMBER_LIST_BYTES = 2 ** 20;
+const USUAL_SQS_PORT = '9324';
 const isBehindReverseProxy = ({ url }) => url.protocol === 'https:' || url.pathname !== '/';
 const formatAddress = (url) => (url.host + url.pathname).replace(/\/$/, '');
 class InputError extends Error {
@@ -1102,8 +1109,8 @@ function trackProgress(context, log) {
     const { capability, waitMs } = context.inputs;
     const startedAt = performance.now();
     const elapsedMs = () => performance.now() - startedAt;
-    const timeLeft = () => `${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .X)(Math.max(0, waitMs - elapsedMs()))} left`;
-    const stamp = (text) => `[${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .X)(elapsedMs())}] ${text}`;
+    const timeLeft = () => `${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(Math.max(0, waitMs - elapsedMs()))} left`;
+    const stamp = (text) => `[${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(elapsedMs())}] ${text}`;
     let states;
     let status = 'first poll in progress';
     let entries = [];
@@ -1126,7 +1133,7 @@ function trackProgress(context, log) {
         if (!states && !willRetry)
             return;
         if (!states) {
-            log.write(`Waiting up to ${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a)(waitMs)}: ${status}`);
+            log.write(`Waiting up to ${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}: ${status}`);
             log.write(`${(0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .toNumberedList */ .SO)((0,_report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .T)(verdict, context))}\n`);
         }
         const current = collectStates(verdict);
@@ -1157,7 +1164,7 @@ function collectStates({ nodes, clusterFailure }) {
             stateWhenRemoved: 'No longer required',
         });
     if (clusterFailure) {
-        const state = `Failed (${_report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem})`;
+        const state = `Failed (${_report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem()})`;
         states.set('cluster', {
             name: 'Membership check',
             state,
@@ -1272,7 +1279,7 @@ function renderTable(rows) {
         .join('\n');
 }
 const escapeCell = (cell) => cell.replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
-const renderTimeline = ({ elapsedMs, entries }) => collapse(`Waited ${(0,numbers/* formatSeconds */.X)(elapsedMs)}`, entries.map((entry) => `- ${entry}`).join('\n'));
+const renderTimeline = ({ elapsedMs, entries }) => collapse(`Waited ${(0,numbers/* formatSeconds */.Xo)(elapsedMs)}`, entries.map((entry) => `- ${entry}`).join('\n'));
 const collapse = (title, content) => `<details><summary>${title}</summary>\n\n${content}\n\n</details>`;
 
 // EXTERNAL MODULE: external "node:util"
@@ -1812,6 +1819,7 @@ var http_status = __nccwpck_require__(6319);
 ;// CONCATENATED MODULE: ./src/probe/health.ts
 
 
+
 const createHealthRequest = (node) => ({
     method: 'GET',
     url: new URL('sqs_health', node.url),
@@ -1829,7 +1837,7 @@ function parseHealth({ response, failure }, capability) {
     };
     if (body === 'ok')
         return failed('legacy', lacksCapability);
-    const isOversized = response.body.length > http/* MAX_BODY_BYTES */.YK;
+    const isOversized = response.body.length > model/* MAX_BODY_BYTES */.YK;
     const { capabilities, status = 'ok' } = (0,http/* parseJsonFields */.Xy)(response.body);
     if (isOversized || !isStringArray(capabilities))
         return failed('malformed', { code: isOversized ? 'oversized-body' : 'invalid-body', body });
@@ -3154,7 +3162,6 @@ function assertFloat32(arg) {
 
 
 const PREFIX_BYTES = 5;
-const MAX_MESSAGE_BYTES = 1024 * 1024;
 class OversizedListError extends Error {
 }
 async function readMemberList(stream, reportingHost) {
@@ -3168,7 +3175,7 @@ async function readMessage(stream) {
         chunks.push(chunk);
         received += chunk.length;
         const size = Math.max(received - PREFIX_BYTES, declaredLength(chunks[0] ?? chunk));
-        if (size > MAX_MESSAGE_BYTES)
+        if (size > model/* MAX_MEMBER_LIST_BYTES */.fF)
             throw new OversizedListError();
     }
     const frame = Buffer.concat(chunks);
@@ -3605,16 +3612,16 @@ function codeOf({ statusCode, location = '', body, mayBeFromProxy, }) {
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   Pf: () => (/* binding */ fieldsOf),
 /* harmony export */   Xy: () => (/* binding */ parseJsonFields),
-/* harmony export */   YK: () => (/* binding */ MAX_BODY_BYTES),
 /* harmony export */   cv: () => (/* binding */ exchange),
 /* harmony export */   x8: () => (/* binding */ readBody)
 /* harmony export */ });
-/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(835);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(835);
 
-const MAX_BODY_BYTES = 1_024;
+
 async function exchange(connection, request, deadline) {
     const headers = { ...request.headers, 'user-agent': 'htfifo-gate' };
-    const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .classifyError */ .f)(error) }));
+    const pending = connection.send({ ...request, headers }, deadline).then((response) => ({ response }), (error) => ({ failure: (0,_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .classifyError */ .f)(error) }));
     await new Promise((resolve) => process.nextTick(resolve));
     const startedAt = performance.now();
     const result = await pending;
@@ -3625,8 +3632,8 @@ async function exchange(connection, request, deadline) {
 async function readBody(stream) {
     let body = Buffer.alloc(0);
     for await (const chunk of stream) {
-        body = Buffer.concat([body, chunk], Math.min(body.length + chunk.length, MAX_BODY_BYTES + 1));
-        if (body.length > MAX_BODY_BYTES)
+        body = Buffer.concat([body, chunk], Math.min(body.length + chunk.length, _model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_BODY_BYTES */ .YK + 1));
+        if (body.length > _model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_BODY_BYTES */ .YK)
             break;
     }
     return body;
@@ -3953,7 +3960,7 @@ function adviseOnCluster({ clusterFailure }, context) {
         return [];
     const { problem, remediation } = _messages_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code];
     return [
-        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_8__/* .upperFirst */ .Zb)(problem)}.** ${(0,_messages_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .describeClusterFailure */ .mY)(clusterFailure)}. ${remediation(context)}`,
+        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_8__/* .upperFirst */ .Zb)(problem())}.** ${(0,_messages_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .describeClusterFailure */ .mY)(clusterFailure)}. ${remediation(context)}`,
     ];
 }
 function suggestWait({ outcome, nodes }, context) {
@@ -3962,7 +3969,7 @@ function suggestWait({ outcome, nodes }, context) {
     if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
         return [];
     return [
-        `**The gate polled only once.** ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_9__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_9__/* .input */ .hF)(context, 'wait', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_10__/* .formatDuration */ .a)(timeoutMs))}.`,
+        `**The gate polled only once.** ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_9__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_9__/* .input */ .hF)(context, 'wait', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_10__/* .formatDuration */ .a3)(timeoutMs))}.`,
     ];
 }
 
@@ -4032,8 +4039,10 @@ function groupBy(items, keyOf) {
 /* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(182);
 /* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5446);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7450);
 /* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8600);
+
 
 
 
@@ -4041,27 +4050,27 @@ function groupBy(items, keyOf) {
 
 const CLUSTER_MESSAGES = {
     'unprobed-members': {
-        problem: 'the cluster has more members than were probed',
+        problem: () => 'the cluster has more members than were probed',
         detail: (members) => `Could not match every member to a probed node: ${members}`,
         remediation: (context) => `List every member in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
     },
     'single-node': {
-        problem: 'the cluster may have more nodes',
+        problem: () => 'the cluster may have more nodes',
         detail: () => 'Only one node is listed, and it could be a load balancer in front of others',
         remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
     'discovery-incomplete': {
-        problem: 'discovery kept finding new members',
+        problem: () => 'discovery kept finding new members',
         detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
         remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
     },
     'too-many-nodes': {
-        problem: 'the cluster exceeds the limit of 1,000 nodes',
-        detail: () => 'The Raft ports reported over 1,000 nodes, or a member list over 1 MiB',
+        problem: () => `the cluster exceeds the limit of ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_4__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_NODES */ .nm)} nodes`,
+        detail: () => `The Raft ports reported over ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_4__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_NODES */ .nm)} nodes, or a member list over ${_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_MEMBER_LIST_BYTES */ .fF / 2 ** 20} MiB`,
         remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} and set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
 };
-const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameMembers */ .PZ)(members, limit));
+const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameMembers */ .PZ)(members, limit));
 function describeScope({ nodes, discovery }, context) {
     const peers = (0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers');
     if (discovery === 'members') {
@@ -4069,7 +4078,7 @@ function describeScope({ nodes, discovery }, context) {
         const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error');
         const pronoun = discovered.length === 1 ? 'it' : 'them';
         return discovered.length > 0
-            ? `The cluster also reported ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
+            ? `The cluster also reported ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
             : '';
     }
     const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(_policy_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .isLoopback */ .U9);
@@ -4136,7 +4145,7 @@ function describeMembershipProblem({ nodes, clusterFailure }) {
         return 'the nodes disagree on cluster membership';
     if (codes.includes('raft-unavailable'))
         return 'a required Raft port returned no member list';
-    return clusterFailure && _cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem;
+    return clusterFailure && _cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem();
 }
 function countReady({ nodes, discovery }) {
     const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
@@ -4158,11 +4167,13 @@ const groupByStatus = (nodes) => [
 /* harmony export */   Rw: () => (/* binding */ detailOf),
 /* harmony export */   c2: () => (/* binding */ statusOf)
 /* harmony export */ });
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2087);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7450);
-/* harmony import */ var _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5518);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2087);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7450);
+/* harmony import */ var _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5518);
+
 
 
 
@@ -4177,66 +4188,66 @@ const viaProxy = ({ error, quote, timeout }) => timeout
     ? `No response through the proxy within ${timeout}`
     : `The request through the proxy failed with ${error}${quote}`;
 const DESCRIPTIONS = {
-    'too-old': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
-    'too-old-image': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.tooOld, lacksCapability],
-    'missing-capability': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.missingCapability, lacksCapability],
-    unhealthy: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unhealthy, ({ quote }) => `Reported a status other than \`ok\`${quote}`],
-    'down-after-not-ready': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, ({ cause }) => cause],
-    refused: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
-    'all-refused': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, refused],
-    'tunnel-refused': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, refused],
-    'sqs-port-closed': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notServingSqs, () => 'Connection refused, but the Raft port responds'],
-    reset: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
-    'tunnel-reset': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, reset],
-    'server-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, httpStatus],
-    'down-behind-proxy': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.down, viaProxy],
-    'not-a-member': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.downOrRemoved, ({ cause }) => `${cause}. Not a Raft member`],
+    'too-old': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.tooOld, lacksCapability],
+    'too-old-image': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.tooOld, lacksCapability],
+    'missing-capability': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.missingCapability, lacksCapability],
+    unhealthy: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unhealthy, ({ quote }) => `Reported a status other than \`ok\`${quote}`],
+    'down-after-not-ready': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, ({ cause }) => cause],
+    refused: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, refused],
+    'all-refused': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, refused],
+    'tunnel-refused': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, refused],
+    'sqs-port-closed': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notServingSqs, () => 'Connection refused, but the Raft port responds'],
+    reset: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, reset],
+    'tunnel-reset': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, reset],
+    'server-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, httpStatus],
+    'down-behind-proxy': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, viaProxy],
+    'not-a-member': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.downOrRemoved, ({ cause }) => `${cause}. Not a Raft member`],
     'response-timeout': [
-        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notResponding,
         ({ timeout }) => `Connected, but no complete response within ${timeout}`,
     ],
     'connect-failed': [
-        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.notResponding,
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notResponding,
         ({ error, timeout }) => timeout ? `No connection within ${timeout}` : `No connection: ${error}`,
     ],
     'multiple-addresses': [
-        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable,
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable,
         ({ addresses }) => `Hostname resolves to several addresses: ${addresses}`,
     ],
-    'dns-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
-    'member-dns-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, unresolved],
-    'expects-http': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'The port does not speak TLS'],
-    'not-http': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'The port does not speak HTTP/1.1'],
-    'bad-certificate': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error }) => `TLS certificate rejected: ${error}`],
-    'proxy-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error, quote }) => `Proxy error: ${error}${quote}`],
-    'proxy-upstream-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, viaProxy],
-    'request-failed': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.unreachable, ({ error }) => `Request failed: ${error}`],
-    'expects-https': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
-    'https-redirect': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, ({ location }) => `Redirects to ${location}`],
-    'login-required': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
-    'unexpected-status': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.httpError, httpStatus],
+    'dns-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, unresolved],
+    'member-dns-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, unresolved],
+    'expects-http': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.protocolError, () => 'The port does not speak TLS'],
+    'not-http': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.protocolError, () => 'The port does not speak HTTP/1.1'],
+    'bad-certificate': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ error }) => `TLS certificate rejected: ${error}`],
+    'proxy-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ error, quote }) => `Proxy error: ${error}${quote}`],
+    'proxy-upstream-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, viaProxy],
+    'request-failed': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ error }) => `Request failed: ${error}`],
+    'expects-https': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
+    'https-redirect': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, ({ location }) => `Redirects to ${location}`],
+    'login-required': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, httpStatus],
+    'unexpected-status': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, httpStatus],
     'invalid-body': [
-        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse,
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.invalidResponse,
         ({ quote }) => `HTTP 200, but not JSON with a capability list${quote}`,
     ],
     'oversized-body': [
-        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.invalidResponse,
-        ({ quote }) => `HTTP 200, but larger than 1,024 bytes${quote}`,
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.invalidResponse,
+        ({ quote }) => `HTTP 200, but larger than ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_BODY_BYTES */ .YK)} bytes${quote}`,
     ],
     'membership-mismatch': [
-        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.membershipError,
         ({ members, cause }) => `${cause && `${cause}. `}Reported members: ${members}`,
     ],
     'raft-unavailable': [
-        _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.membershipError,
-        ({ raftPort, cause }) => `No member list from Raft port ${raftPort}: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_1__/* .lowerFirst */ .oZ)(cause)}`,
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.membershipError,
+        ({ raftPort, cause }) => `No member list from Raft port ${raftPort}: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_3__/* .lowerFirst */ .oZ)(cause)}`,
     ],
 };
 function statusOf({ failure, earlierNotReady }) {
     if (!failure)
-        return _node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .X.ready;
+        return _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.ready;
     if (failure.code === 'down-after-not-ready' && earlierNotReady)
-        return (0,_node_statuses_js__WEBPACK_IMPORTED_MODULE_0__/* .nowDown */ .Z)(DESCRIPTIONS[earlierNotReady.code][0]);
+        return (0,_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .nowDown */ .Z)(DESCRIPTIONS[earlierNotReady.code][0]);
     return DESCRIPTIONS[failure.code][0];
 }
 const detailOf = (node) => node.failure ? describeFailure(node.failure, node) : '';
@@ -4244,15 +4255,15 @@ function describeFailure(failure, node, shouldQuote = Boolean) {
     const { code, statusCode, location, body, cause, timeoutMs } = failure;
     const text = location ?? body ?? '';
     return DESCRIPTIONS[code][1]({
-        capability: (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .untrusted */ .bp)(failure.capability ?? ''),
-        error: statusCode ? `HTTP ${statusCode}` : (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .untrusted */ .bp)(failure.error ?? ''),
-        quote: shouldQuote(text) ? `: ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .untrusted */ .bp)(text)}` : '',
-        location: (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .untrusted */ .bp)(location ?? ''),
-        addresses: (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .untrusted */ .bp)(failure.addresses?.join(', ') ?? ''),
+        capability: (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(failure.capability ?? ''),
+        error: statusCode ? `HTTP ${statusCode}` : (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(failure.error ?? ''),
+        quote: shouldQuote(text) ? `: ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(text)}` : '',
+        location: (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(location ?? ''),
+        addresses: (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .untrusted */ .bp)(failure.addresses?.join(', ') ?? ''),
         raftPort: `${failure.raftPort}`,
-        members: (0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(failure.members ?? [], 2),
+        members: (0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameMembers */ .PZ)(failure.members ?? [], 2),
         cause: cause ? describeFailure(cause, node, shouldQuote) : '',
-        timeout: timeoutMs ? (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_4__/* .formatDuration */ .a)(timeoutMs) : '',
+        timeout: timeoutMs ? (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(timeoutMs) : '',
         isLegacy: node?.health.status === 'legacy',
     });
 }
@@ -4268,19 +4279,21 @@ function describeFailure(failure, node, shouldQuote = Boolean) {
 /* harmony export */   bs: () => (/* binding */ REMEDIATIONS)
 /* harmony export */ });
 /* unused harmony exports adviseUpgrade, FLAG_CHANGE */
-/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(2087);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7450);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8600);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2087);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7450);
+/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8600);
 
 
 
 
-const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, messages may be getting lost now: follow the runbook before you upgrade, because an upgrade can make them unrecoverable. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
+
+const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, messages may be getting lost now: follow the runbook before you upgrade, because an upgrade can make them unrecoverable. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
 const FLAG_CHANGE = 'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.';
-const suggestTimeout = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'timeout', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a)(3 * context.inputs.timeoutMs));
-const peers = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'peers');
-const downRunbook = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-down');
+const suggestTimeout = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'timeout', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
+const peers = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers');
+const downRunbook = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-down');
 const checkProcess = (context) => `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`;
 const checkSqsAddress = (context) => `To see where elastickv listens, run this on the host: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
    - A different port: put that port in ${peers(context)}, as in \`HOST:PORT\`.
@@ -4290,12 +4303,12 @@ const checkSqsAddress = (context) => `To see where elastickv listens, run this o
 
    Binding beyond localhost exposes the SQS API, so check your firewall first. ${FLAG_CHANGE} A node that only has the wrong flag counts as up. ${downRunbook(context)}`;
 const useScheme = (scheme) => (context, nodes) => {
-    const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_2__/* .addressWithPort */ .s$)(url)}`);
-    return `In ${peers(context)}, use ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
+    const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .addressWithPort */ .s$)(url)}`);
+    return `In ${peers(context)}, use ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
 };
 const useSqsPort = (context, nodes) => {
-    const hasTriedDefault = nodes.some(({ url }) => url.port === '9324');
-    return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ' (usually port 9324)'}.`;
+    const hasTriedDefault = nodes.some(({ url }) => url.port === _model_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_SQS_PORT */ .Ls);
+    return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ` (usually port ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_SQS_PORT */ .Ls})`}.`;
 };
 const checkResponder = (context, nodes) => nodes.some(({ proxy }) => proxy)
     ? `Another service or the runner's proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
@@ -4303,15 +4316,15 @@ const checkResponder = (context, nodes) => nodes.some(({ proxy }) => proxy)
 const bypassProxy = (context, nodes) => {
     const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)]);
     const setting = context.isCli
-        ? `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
-        : `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
+        ? `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
+        : `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
     return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
 };
 const REMEDIATIONS = {
-    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
     'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
-    'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_2__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
     'all-refused': (context) => `When every node refuses, the port is often wrong. ${checkSqsAddress(context)}`,
     'sqs-port-closed': checkSqsAddress,
@@ -4323,7 +4336,7 @@ const REMEDIATIONS = {
     'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
     'down-behind-proxy': (context, nodes) => `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
     'too-old': adviseUpgrade,
-    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
+    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
     'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, list the nodes individually instead of a load balancer or shared DNS name.`,
     'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect this runner to the network that resolves the name (for example, over a VPN), or use the IP address.`,
     'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that this runner can resolve.`,
@@ -4334,13 +4347,13 @@ const REMEDIATIONS = {
     'bad-certificate': (context) => `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
-    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'queues')} also needs \`POST /\`, but exempting that exposes the SQS API unless elastickv requires authentication.`,
+    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'queues')} also needs \`POST /\`, but exempting that exposes the SQS API unless elastickv requires authentication.`,
     'unexpected-status': checkResponder,
     'invalid-body': checkResponder,
     'oversized-body': checkResponder,
     'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
-    'missing-capability': (context) => `Check the spelling of ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
-    'raft-unavailable': (context) => `Compare ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. Don't open Raft ports in a firewall: they give full access to the data. If they are blocked, unset ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_0__/* .input */ .hF)(context, 'raft-port')} and list every node in ${peers(context)}, because the gate can't discover members without them.`,
+    'missing-capability': (context) => `Check the spelling of ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
+    'raft-unavailable': (context) => `Compare ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. Don't open Raft ports in a firewall: they give full access to the data. If they are blocked, unset ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port')} and list every node in ${peers(context)}, because the gate can't discover members without them.`,
 };
 
 
@@ -4583,8 +4596,9 @@ function addressWithPort({ protocol, hostname, port, pathname }) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   X: () => (/* binding */ formatSeconds),
-/* harmony export */   a: () => (/* binding */ formatDuration)
+/* harmony export */   B4: () => (/* binding */ formatCount),
+/* harmony export */   Xo: () => (/* binding */ formatSeconds),
+/* harmony export */   a3: () => (/* binding */ formatDuration)
 /* harmony export */ });
 function formatDuration(ms) {
     if (ms % 1_000 !== 0)
@@ -4592,6 +4606,7 @@ function formatDuration(ms) {
     return ms > 0 && ms % 60_000 === 0 ? `${ms / 60_000}m` : `${ms / 1_000}s`;
 }
 const formatSeconds = (ms) => `${Math.round(ms / 1_000)} s`;
+const formatCount = (count) => count.toLocaleString('en-US');
 
 
 /***/ }),
@@ -4707,8 +4722,8 @@ function describeVerdict(verdict, context, timeline) {
         inputWarnings: warnings,
         timeline,
         footer: [
-            `timeout ${(0,numbers/* formatDuration */.a)(timeoutMs)}`,
-            ...(waitMs > 0 ? [`wait ${(0,numbers/* formatDuration */.a)(waitMs)}`] : []),
+            `timeout ${(0,numbers/* formatDuration */.a3)(timeoutMs)}`,
+            ...(waitMs > 0 ? [`wait ${(0,numbers/* formatDuration */.a3)(waitMs)}`] : []),
             (0,cluster/* describeMembership */.wh)(verdict),
         ],
     };

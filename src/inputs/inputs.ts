@@ -1,4 +1,4 @@
-import type { Credentials, Inputs } from '../model.ts'
+import { type Credentials, type Inputs, USUAL_SQS_PORT } from '../model.ts'
 import { parseDuration, parseTimeout } from './duration.ts'
 import { parsePeers } from './peers.ts'
 import { DEFAULT_RAFT, parsePort, parseRaftPorts } from './ports.ts'
@@ -10,7 +10,7 @@ export const DEFAULTS = {
   timeout: '3s',
   wait: '0s',
   region: 'us-east-1',
-  'default-port': '9324',
+  'default-port': USUAL_SQS_PORT,
   capability: 'htfifo',
 }
 

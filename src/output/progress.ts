@@ -85,7 +85,7 @@ function collectStates({ nodes, clusterFailure }: Verdict): States {
       stateWhenRemoved: 'No longer required',
     })
   if (clusterFailure) {
-    const state = `Failed (${CLUSTER_MESSAGES[clusterFailure.code].problem})`
+    const state = `Failed (${CLUSTER_MESSAGES[clusterFailure.code].problem()})`
     states.set('cluster', {
       name: 'Membership check',
       state,

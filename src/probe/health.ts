@@ -1,5 +1,11 @@
-import type { ClusterNode, Failure, Health, HealthStatus } from '../model.ts'
-import { type Exchange, type HttpRequest, MAX_BODY_BYTES, parseJsonFields } from './http.ts'
+import {
+  type ClusterNode,
+  type Failure,
+  type Health,
+  type HealthStatus,
+  MAX_BODY_BYTES,
+} from '../model.ts'
+import { type Exchange, type HttpRequest, parseJsonFields } from './http.ts'
 import { classifyStatus } from './http-status.ts'
 
 /** The health probe. Without its `Accept` header, a new elastickv answers like an old one. */

@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream'
-import type { ClusterNode, Failure, RequestTrace } from '../model.ts'
+import { type ClusterNode, type Failure, MAX_BODY_BYTES, type RequestTrace } from '../model.ts'
 import type { Deadline } from './deadline.ts'
 import { classifyError } from './errors.ts'
 
@@ -37,9 +37,6 @@ export interface Network {
   connect: Connect
   trace?: ((request: RequestTrace) => void) | undefined
 }
-
-/** Every response that the gate needs from elastickv is far smaller. */
-export const MAX_BODY_BYTES = 1_024
 
 /** A finished request, with either a response or a failure. */
 export type Exchange = RequestTrace &

@@ -1,11 +1,8 @@
 import { BinaryReader } from '@bufbuild/protobuf/wire'
-import { MAX_NODES, type Member } from '../model.ts'
+import { MAX_MEMBER_LIST_BYTES, MAX_NODES, type Member } from '../model.ts'
 
 /** A gRPC message starts with a compression flag and a four-byte length. */
 const PREFIX_BYTES = 5
-
-/** Fits `MAX_NODES` members whose ID and host both have the maximum length of a DNS name. */
-const MAX_MESSAGE_BYTES = 1024 * 1024
 
 /** The member list exceeds the node limit. Treating it as no list would let the gate pass. */
 export class OversizedListError extends Error {}
@@ -31,7 +28,7 @@ async function readMessage(stream: AsyncIterable<Buffer>): Promise<Buffer> {
     received += chunk.length
     // Trust the declared length too: the rest of a huge list may not arrive before the timeout.
     const size = Math.max(received - PREFIX_BYTES, declaredLength(chunks[0] ?? chunk))
-    if (size > MAX_MESSAGE_BYTES) throw new OversizedListError()
+    if (size > MAX_MEMBER_LIST_BYTES) throw new OversizedListError()
   }
   const frame = Buffer.concat(chunks)
   const message = frame.subarray(PREFIX_BYTES)

@@ -39,7 +39,7 @@ function adviseOnCluster({ clusterFailure }: Verdict, context: Context): string[
   if (!clusterFailure) return []
   const { problem, remediation } = CLUSTER_MESSAGES[clusterFailure.code]
   return [
-    `**${upperFirst(problem)}.** ${describeClusterFailure(clusterFailure)}. ${remediation(context)}`,
+    `**${upperFirst(problem())}.** ${describeClusterFailure(clusterFailure)}. ${remediation(context)}`,
   ]
 }
 

@@ -1,6 +1,12 @@
-/** Replaces what differs between runs: ports, latencies and times. */
+import { VERSION } from '../../src/model.ts'
+
+/** Keeps snapshots and samples valid when the version changes. */
+export const stabilizeVersion = (text) =>
+  text.replaceAll(`htfifo-gate ${VERSION}`, 'htfifo-gate 1.0.0')
+
+/** Replaces what differs between runs: ports, latencies, times and the version. */
 export const stabilize = (text, { port, raftPort } = {}) =>
-  text
+  stabilizeVersion(text)
     .replaceAll(`:${port}`, ':9324')
     .replaceAll(`%3A${port}`, '%3A9324')
     .replace(/^NODE /gm, 'NODE') // The port has lost a digit.

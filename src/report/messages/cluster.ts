@@ -1,12 +1,20 @@
 import { type ClusterFailureCode, kindOf } from '../../failure-kinds.ts'
-import { type Context, type Evaluation, type Failure, MAX_WAVES } from '../../model.ts'
+import {
+  type Context,
+  type Evaluation,
+  type Failure,
+  MAX_MEMBER_LIST_BYTES,
+  MAX_NODES,
+  MAX_WAVES,
+} from '../../model.ts'
 import { isLoopback } from '../../policy/identity.ts'
 import { nameMembers, nameNodes } from '../text/names.ts'
+import { formatCount } from '../text/numbers.ts'
 import { input } from '../text/references.ts'
 
 interface ClusterMessage {
   /** A lowercase clause for the headline and the advice. */
-  problem: string
+  problem: () => string
   detail: (members: string) => string
   remediation: (context: Context) => string
 }
@@ -14,27 +22,28 @@ interface ClusterMessage {
 /** The text for each failure that concerns the cluster as a whole. */
 export const CLUSTER_MESSAGES: Record<ClusterFailureCode, ClusterMessage> = {
   'unprobed-members': {
-    problem: 'the cluster has more members than were probed',
+    problem: () => 'the cluster has more members than were probed',
     detail: (members) => `Could not match every member to a probed node: ${members}`,
     remediation: (context) =>
       `List every member in ${input(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
   },
   'single-node': {
-    problem: 'the cluster may have more nodes',
+    problem: () => 'the cluster may have more nodes',
     detail: () => 'Only one node is listed, and it could be a load balancer in front of others',
     remediation: (context) =>
       `List every node in ${input(context, 'peers')}. If the cluster really has just one, set ${input(context, 'raft-port', 'none')}.`,
   },
   'discovery-incomplete': {
-    problem: 'discovery kept finding new members',
+    problem: () => 'discovery kept finding new members',
     detail: (members) =>
       `Still unprobed after the limit of ${MAX_WAVES} waves of probes: ${members}`,
     remediation: (context) =>
       `List every node in ${input(context, 'peers')} so that all are probed in the first wave.`,
   },
   'too-many-nodes': {
-    problem: 'the cluster exceeds the limit of 1,000 nodes',
-    detail: () => 'The Raft ports reported over 1,000 nodes, or a member list over 1 MiB',
+    problem: () => `the cluster exceeds the limit of ${formatCount(MAX_NODES)} nodes`,
+    detail: () =>
+      `The Raft ports reported over ${formatCount(MAX_NODES)} nodes, or a member list over ${MAX_MEMBER_LIST_BYTES / 2 ** 20} MiB`,
     remediation: (context) =>
       `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${input(context, 'peers')} and set ${input(context, 'raft-port', 'none')}.`,
   },

@@ -36,7 +36,7 @@ function describeMembershipProblem({ nodes, clusterFailure }: Verdict): string |
   const codes = nodes.map(({ failure }) => failure?.code)
   if (codes.includes('membership-mismatch')) return 'the nodes disagree on cluster membership'
   if (codes.includes('raft-unavailable')) return 'a required Raft port returned no member list'
-  return clusterFailure && CLUSTER_MESSAGES[clusterFailure.code].problem
+  return clusterFailure && CLUSTER_MESSAGES[clusterFailure.code].problem()
 }
 
 function countReady({ nodes, discovery }: Verdict): string {

@@ -1,9 +1,9 @@
 import type { NodeFailureCode } from '../../failure-kinds.ts'
-import type { Failure, ProbeResult, RequiredNode } from '../../model.ts'
+import { type Failure, MAX_BODY_BYTES, type ProbeResult, type RequiredNode } from '../../model.ts'
 import { lowerFirst, type Status } from '../text/english.ts'
 import { untrusted } from '../text/markdown.ts'
 import { nameMembers } from '../text/names.ts'
-import { formatDuration } from '../text/numbers.ts'
+import { formatCount, formatDuration } from '../text/numbers.ts'
 import { nowDown, STATUS } from './node-statuses.ts'
 
 /** A failure's facts, formatted as inert Markdown. */
@@ -89,7 +89,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   ],
   'oversized-body': [
     STATUS.invalidResponse,
-    ({ quote }) => `HTTP 200, but larger than 1,024 bytes${quote}`,
+    ({ quote }) => `HTTP 200, but larger than ${formatCount(MAX_BODY_BYTES)} bytes${quote}`,
   ],
 
   'membership-mismatch': [

@@ -1,5 +1,5 @@
 import type { NodeFailureCode } from '../../failure-kinds.ts'
-import type { Context, RequiredNode } from '../../model.ts'
+import { type Context, type RequiredNode, USUAL_SQS_PORT } from '../../model.ts'
 import { code } from '../text/markdown.ts'
 import { addressWithPort, nameMembers } from '../text/names.ts'
 import { formatDuration } from '../text/numbers.ts'
@@ -44,8 +44,8 @@ const useScheme =
   }
 
 const useSqsPort: Remediation = (context, nodes) => {
-  const hasTriedDefault = nodes.some(({ url }) => url.port === '9324')
-  return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ' (usually port 9324)'}.`
+  const hasTriedDefault = nodes.some(({ url }) => url.port === USUAL_SQS_PORT)
+  return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ` (usually port ${USUAL_SQS_PORT})`}.`
 }
 
 const checkResponder: Remediation = (context, nodes) =>

@@ -6,3 +6,6 @@ export function formatDuration(ms: number): string {
 
 /** Formats a measured time in whole seconds. */
 export const formatSeconds = (ms: number): string => `${Math.round(ms / 1_000)} s`
+
+/** Formats a whole number with thousands separators. */
+export const formatCount = (count: number): string => count.toLocaleString('en-US')
