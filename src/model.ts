@@ -79,6 +79,9 @@ export class InputError extends Error {
   }
 }
 
+/** The file in `GITHUB_OUTPUT` can't be written. */
+export class OutputError extends Error {}
+
 /** `raft-port` left empty, set to ports, or set to `none`. */
 export type RaftMode = 'best-effort' | 'strict' | 'off'
 

@@ -15,8 +15,9 @@ const ALLOWED: Record<string, string[]> = {
   report: ['policy'], // No packages, and so no I/O.
   output: ['report', 'packages'],
   'poll.ts': ['policy', 'probe', 'packages'],
-  'gate.ts': ['inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],
-  canary: ['inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],
+  'lifecycle.ts': ['report', 'output', 'packages'],
+  'gate.ts': ['lifecycle.ts', 'inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],
+  canary: ['lifecycle.ts', 'inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],
 }
 
 const partOf = (path: string) => relative('src', path).replace(/\/.*/, '')

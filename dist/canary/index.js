@@ -26762,8 +26762,8 @@ const parsePartitions = (text) => Number((0,reader/* expectMatch */.rV)(text, /^
 __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
 /* harmony import */ var _inputs_action_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4371);
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
-/* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6262);
-/* harmony import */ var _output_publisher_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9476);
+/* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(3661);
+/* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
 /* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(3878);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
@@ -26782,44 +26782,34 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 
 
 
-process.exitCode = 1;
 const invocation = (0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .invokedAsAction */ .p)();
-const publisher = new _output_publisher_js__WEBPACK_IMPORTED_MODULE_2__/* .Publisher */ .v(invocation);
-try {
+await (0,_lifecycle_js__WEBPACK_IMPORTED_MODULE_1__/* .runLifecycle */ .C)(invocation, async ({ publisher, onCancel, deferInterruptions }) => {
     publisher.maskInput('access-key-id');
     publisher.maskInput('secret-access-key');
     publisher.setOutput('proven', false);
     const inputs = (0,_inputs_js__WEBPACK_IMPORTED_MODULE_6__/* .readCanaryInputs */ .k)((0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .createActionReader */ .Q)());
     publisher.warn(inputs.warnings);
     const context = { ...(0,_inputs_context_js__WEBPACK_IMPORTED_MODULE_10__/* .readContext */ .y)(inputs, invocation), inputs };
+    const progress = (0,_output_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .trackProgress */ .Z)(context, publisher.log);
+    onCancel(() => ({
+        report: (0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__/* .describeCancellation */ .v)(progress.lastFailedPoll(), context, progress.stop()),
+    }));
     const leaderDeadline = performance.now() + inputs.waitMs;
-    const progress = (0,_output_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .trackProgress */ .Z)(context, publisher.log);
     const network = { connect: _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__/* .connectDirectly */ .F, trace: publisher.trace };
     const gate = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_3__/* .pollCluster */ .C)(inputs, network, progress.onPoll);
-    const timeline = progress.timeline();
-    if (gate.outcome === 'passed') {
-        const controller = new AbortController();
-        const cancel = () => controller.abort();
-        process.on('SIGINT', cancel).on('SIGTERM', cancel);
-        publisher.log.write((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toLogEntry */ .UI)((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toGateRow */ .DT)(gate, inputs)));
-        const result = await (0,_steps_js__WEBPACK_IMPORTED_MODULE_9__/* .runSteps */ .r)(gate.nodes, inputs, {
-            leaderDeadline,
-            deletionRetryMs: 5_000,
-            signal: controller.signal,
-            onStep: (step) => publisher.log.write((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toLogEntry */ .UI)((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toStepRow */ .CR)(step, gate, inputs))),
-        });
-        publisher.publish((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .describeResult */ .dy)(result, gate, context, timeline));
-        if ((0,_model_js__WEBPACK_IMPORTED_MODULE_7__/* .isProven */ .n)(result)) {
-            publisher.setOutput('proven', true);
-            process.exitCode = 0;
-        }
-    }
-    else
-        publisher.publish((0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__/* .describeVerdict */ .X)(gate, context, timeline));
-}
-catch (error) {
-    publisher.publishError(error);
-}
+    const timeline = progress.stop();
+    if (gate.outcome !== 'passed')
+        return { report: (0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__/* .describeVerdict */ .X)(gate, context, timeline) };
+    publisher.log.write((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toLogEntry */ .UI)((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toGateRow */ .DT)(gate, inputs)));
+    const result = await (0,_steps_js__WEBPACK_IMPORTED_MODULE_9__/* .runSteps */ .r)(gate.nodes, inputs, {
+        leaderDeadline,
+        deletionRetryMs: 5_000,
+        signal: deferInterruptions(),
+        onStep: (step) => publisher.log.write((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toLogEntry */ .UI)((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toStepRow */ .CR)(step, gate, inputs))),
+    });
+    const report = (0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .describeResult */ .dy)(result, gate, context, timeline);
+    return (0,_model_js__WEBPACK_IMPORTED_MODULE_7__/* .isProven */ .n)(result) ? { report, hasPassed: true, successOutput: 'proven' } : { report };
+});
 
 __webpack_async_result__();
 } catch(e) { __webpack_async_result__(e); } }, 1);
@@ -27102,7 +27092,7 @@ function describeResult(result, gate, context, timeline) {
         advice: first
             ? [`${describeFailure(first.failure, inputs)}. ${REMEDIATIONS[first.failure.code](context)}`]
             : [],
-        closing: `${describeLeftovers(result, inputs)} ${run/* HOW_TO_RERUN */.i}`,
+        closing: `${describeLeftovers(result, inputs)} ${run/* HOW_TO_RERUN */["if"]}`,
     };
 }
 const describeLeftovers = (result, { queue }) => ({
@@ -27321,6 +27311,343 @@ function expectMatch(text, pattern, expected) {
 
 /***/ }),
 
+/***/ 3661:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  C: () => (/* binding */ runLifecycle)
+});
+
+// EXTERNAL MODULE: external "node:events"
+var external_node_events_ = __nccwpck_require__(8474);
+// EXTERNAL MODULE: external "node:os"
+var external_node_os_ = __nccwpck_require__(8161);
+// EXTERNAL MODULE: external "node:timers/promises"
+var promises_ = __nccwpck_require__(8500);
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __nccwpck_require__(3024);
+// EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 6 modules
+var core = __nccwpck_require__(6360);
+// EXTERNAL MODULE: ./src/report/text/markdown.ts
+var text_markdown = __nccwpck_require__(2087);
+// EXTERNAL MODULE: ./src/report/text/names.ts
+var names = __nccwpck_require__(8472);
+// EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
+var node_descriptions = __nccwpck_require__(9879);
+;// CONCATENATED MODULE: ./src/report/messages/debug.ts
+
+
+
+function describeRequest(request) {
+    const { method, url, resolvedAddress, proxy, response, members = [], failure, durationMs, } = request;
+    const error = (failure?.cause ?? failure)?.error;
+    const fields = [
+        `${method} ${(0,text_markdown/* code */.aY)(url, 400)}`,
+        resolvedAddress && `address ${resolvedAddress}`,
+        `proxy ${proxy ?? 'none'}`,
+        response && `HTTP ${response.statusCode}`,
+        response && `body ${(0,text_markdown/* code */.aY)(`${response.body}`, 300)}`,
+        members.length > 0 && `members ${(0,names/* nameMembers */.PZ)(members, 50)}`,
+        failure && (0,node_descriptions/* describeFailure */.Ic)(failure),
+        error && `error ${(0,text_markdown/* code */.aY)(error, 300)}`,
+        `${durationMs} ms`,
+    ];
+    return (0,text_markdown/* toPlainText */.bo)(fields.filter(Boolean).join(' | '));
+}
+
+// EXTERNAL MODULE: ./src/report/messages/run.ts
+var messages_run = __nccwpck_require__(6526);
+// EXTERNAL MODULE: ./src/output/job-summary.ts
+var job_summary = __nccwpck_require__(5987);
+// EXTERNAL MODULE: ./src/report/messages/cluster.ts
+var cluster = __nccwpck_require__(7737);
+;// CONCATENATED MODULE: ./src/output/json.ts
+
+
+
+
+function toReportOutput(verdict) {
+    const nodes = listNodes(verdict, (body) => /^[\w\s.,:/-]+$/.test(body));
+    return JSON.stringify(nodes, (_key, value) => typeof value === 'string' ? value.replace(/[^\w.,:/=@+[\]-]+/g, ' ').trim() : value);
+}
+function toJsonDocument(report, verdict, inputs) {
+    const states = new Map(verdict?.queues.map(({ name, state }) => [name, state]));
+    const document = {
+        outcome: verdict?.outcome ?? 'failed',
+        message: (0,text_markdown/* toPlainText */.bo)(report.headline),
+        nodes: verdict ? listNodes(verdict) : [],
+        queues: inputs?.queues.map((name) => ({ name, state: states.get(name) ?? 'not-queried' })) ?? [],
+        advice: [report.note, report.warning, ...report.advice].flatMap((text) => text ? (0,text_markdown/* toPlainText */.bo)(text) : []),
+    };
+    return JSON.stringify(document, null, 2).replace(/#(?=#)|[^\n\P{C}]|[\u2028\u2029]/gu, (match) => match.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`));
+}
+function listNodes({ nodes, clusterFailure }, shouldQuote) {
+    const sharedFailure = nodes.every(model/* isReady */.i_) ? clusterFailure : undefined;
+    const clusterDetail = sharedFailure ? (0,cluster/* describeClusterFailure */.mY)(sharedFailure, 3) : '';
+    return nodes.map((node) => {
+        const { name, raftId, url, health, failure, latencyMs } = node;
+        const detail = failure ? (0,node_descriptions/* describeFailure */.Ic)(failure, node, shouldQuote) : clusterDetail;
+        return {
+            name: name || raftId?.slice(0, 300) || (0,model/* formatAddress */.M0)(url),
+            url: url.href,
+            status: (0,model/* isReady */.i_)(node) && (failure || sharedFailure) ? 'raft-error' : health.status,
+            capabilities: health.capabilities,
+            detail: (0,text_markdown/* toPlainText */.bo)(detail),
+            latencyMs,
+        };
+    });
+}
+
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __nccwpck_require__(7975);
+;// CONCATENATED MODULE: ./src/output/log.ts
+
+
+const COLORS = { success: 'green', warning: 'yellow', failure: 'red' };
+const CLEAR_LINE = '\r\x1b[K';
+class Log {
+    #stream;
+    #keepBackticks;
+    #statusLine = '';
+    constructor(stream, { keepBackticks = false } = {}) {
+        this.#stream = stream;
+        this.#keepBackticks = keepBackticks;
+    }
+    get #isTerminal() {
+        return this.#stream.isTTY === true && process.env.TERM !== 'dumb';
+    }
+    write(markdown, tone) {
+        this.writeVerbatim((0,text_markdown/* toPlainText */.bo)(markdown, { keepBackticks: this.#keepBackticks }), tone);
+    }
+    writeVerbatim(text, tone) {
+        const lines = text.split('\n').map(text_markdown/* toLogLine */.gD).join('\n');
+        const color = tone && this.#isTerminal && !process.env.NO_COLOR && COLORS[tone];
+        const styled = color ? (0,external_node_util_.styleText)(color, lines, { validateStream: false }) : lines;
+        this.#stream.write(`${this.#statusLine && CLEAR_LINE}${styled}\n${this.#statusLine}`);
+    }
+    writeTo(stream, line) {
+        if (this.#statusLine)
+            this.#stream.write(CLEAR_LINE);
+        stream.write(`${(0,text_markdown/* toLogLine */.gD)(line)}\n`);
+        if (this.#statusLine)
+            this.#stream.write(this.#statusLine);
+    }
+    writeTable({ rows }) {
+        const header = Object.keys(rows[0]?.cells ?? {});
+        const body = rows.map(({ cells }) => Object.values(cells).map((cell) => (0,text_markdown/* toPlainText */.bo)(cell)));
+        const widths = header.map((title, column) => {
+            const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0));
+            return width && Math.max(width, title.length) + 2;
+        });
+        const align = (cells) => widths
+            .map((width, column) => (width ? cells[column]?.padEnd(width) : ''))
+            .join('')
+            .trimEnd();
+        this.writeVerbatim(align(header.map((title) => title.toUpperCase())));
+        for (const [index, cells] of body.entries())
+            this.writeVerbatim(align(cells), rows[index]?.tone);
+    }
+    setStatusLine(markdown) {
+        if (!this.#isTerminal || process.env.CI || !(markdown || this.#statusLine))
+            return;
+        this.#statusLine = (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(markdown)).slice(0, (this.#stream.columns || 80) - 1);
+        this.#stream.write(CLEAR_LINE + this.#statusLine);
+    }
+}
+
+;// CONCATENATED MODULE: ./src/output/publisher.ts
+
+
+
+
+
+
+
+
+
+class Publisher {
+    log;
+    #invocation;
+    #isOnGitHub = Boolean(process.env.GITHUB_OUTPUT);
+    constructor(invocation) {
+        this.#invocation = invocation;
+        this.log = new Log(invocation.isJson ? process.stderr : process.stdout, {
+            keepBackticks: !invocation.isCli,
+        });
+        process.stderr.on('error', () => undefined);
+        process.stdout.on('error', ({ code, message }) => {
+            if (code !== 'EPIPE' && code !== 'ECONNRESET')
+                process.stderr.write(`Could not write to stdout: ${message}\n`);
+        });
+    }
+    get #canUseCommands() {
+        return this.#isOnGitHub && !this.#invocation.isJson;
+    }
+    setOutput(name, value) {
+        const file = process.env.GITHUB_OUTPUT;
+        if (!file)
+            return;
+        try {
+            (0,external_node_fs_.appendFileSync)(file, '');
+            core/* setOutput */.uH(name, value);
+        }
+        catch (error) {
+            throw new model/* OutputError */.u7(error.message);
+        }
+    }
+    maskInput(name) {
+        const value = this.#isOnGitHub && !this.#invocation.isCli && core/* getInput */.V4(name);
+        if (value)
+            core/* setSecret */.Pq(value);
+    }
+    trace = (request) => {
+        if (!this.#invocation.isVerbose)
+            return;
+        const line = describeRequest(request);
+        if (this.#canUseCommands && !this.#invocation.isCli)
+            core/* debug */.Yz((0,text_markdown/* toLogLine */.gD)(line));
+        else
+            this.log.writeTo(process.stderr, `debug: ${line}`);
+    };
+    warn(warnings) {
+        for (const warning of warnings) {
+            if (this.#canUseCommands)
+                core/* warning */.$e((0,text_markdown/* toLogLine */.gD)(warning));
+            else
+                this.log.writeTo(process.stderr, `Warning: ${warning}`);
+        }
+    }
+    publish(result, log = this.#invocation.isJson ? undefined : this.log) {
+        const { report, outputs = {}, successOutput, toJson = () => toJsonDocument(report) } = result;
+        const summary = (0,job_summary/* renderSummary */.B)(report, new Date());
+        for (const [name, value] of Object.entries(outputs))
+            this.setOutput(name, value);
+        if (log)
+            this.#writeLog(report, log);
+        if (this.#invocation.isJson)
+            process.stdout.write(`${toJson()}\n`);
+        if (successOutput)
+            this.setOutput(successOutput, true);
+        this.#writeSummary(summary);
+    }
+    publishError(error) {
+        this.log.setStatusLine('');
+        const log = this.#invocation.isCli ? new Log(process.stderr) : this.log;
+        const isExpected = error instanceof model/* InputError */.dz || error instanceof model/* OutputError */.u7;
+        if (error instanceof Error && !isExpected)
+            log.writeVerbatim(`${error.stack}`);
+        this.publish({ report: (0,messages_run/* describeError */.Uc)(error, this.#invocation) }, log);
+    }
+    async flush() {
+        for (const stream of [process.stdout, process.stderr])
+            await new Promise((resolve) => stream.write('', resolve));
+    }
+    #writeSummary(summary) {
+        const file = process.env.GITHUB_STEP_SUMMARY;
+        try {
+            if (file)
+                (0,external_node_fs_.appendFileSync)(file, summary);
+        }
+        catch (error) {
+            this.log.writeVerbatim(`Could not write the job summary: ${error}`);
+        }
+    }
+    #writeLog({ tone, headline, note, warning, table, advice, closing }, log) {
+        if (table && !table.isLogged) {
+            log.writeTable(table);
+            log.write('');
+        }
+        log.write(headline, tone);
+        if (note)
+            log.write(note);
+        const body = [warning, (0,text_markdown/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
+        if (!body)
+            return;
+        if (this.#canUseCommands) {
+            const annotate = tone === 'failure' ? core/* error */.z3 : core/* warning */.$e;
+            const message = (0,text_markdown/* toPlainText */.bo)(body, { keepBackticks: !this.#invocation.isCli })
+                .split('\n')
+                .map(text_markdown/* toLogLine */.gD)
+                .join('\n');
+            annotate(message, { title: (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(headline)) });
+        }
+        else
+            log.write(`\n${body}`);
+    }
+}
+
+;// CONCATENATED MODULE: ./src/lifecycle.ts
+
+
+
+
+
+
+const FLUSH_TIMEOUT_MS = 1_000;
+async function runLifecycle(invocation, stages) {
+    process.exitCode = 1;
+    const publisher = new Publisher(invocation);
+    const interruptions = watchInterruptions();
+    let getCanceledResult = () => ({ report: messages_run/* CANCELED */.wS });
+    const run = {
+        publisher,
+        onCancel(getResult) {
+            getCanceledResult = getResult;
+        },
+        deferInterruptions: interruptions.defer,
+    };
+    try {
+        const finished = await Promise.race([stages(run), interruptions.first]);
+        if (interruptions.crash)
+            throw interruptions.crash.error;
+        publisher.publish(finished ?? getCanceledResult());
+        if (finished?.hasPassed)
+            process.exitCode = 0;
+    }
+    catch (error) {
+        publisher.publishError(error);
+        if (invocation.isCli && error instanceof model/* InputError */.dz)
+            process.exitCode = 2;
+    }
+    await Promise.race([publisher.flush(), interruptions.first.then(() => (0,promises_.setTimeout)(FLUSH_TIMEOUT_MS))]);
+    return interruptions.signal ? exitBySignal(interruptions.signal) : process.exit();
+}
+function watchInterruptions() {
+    const immediate = new AbortController();
+    let deferred;
+    const interruptions = {
+        first: (0,external_node_events_.once)(immediate.signal, 'abort').then(() => undefined),
+        defer() {
+            deferred ??= new AbortController();
+            return deferred.signal;
+        },
+    };
+    const interrupt = () => (deferred ?? immediate).abort();
+    const cancel = (signal) => {
+        if (!deferred)
+            interruptions.signal ??= signal;
+        interrupt();
+    };
+    process.on('SIGINT', cancel).on('SIGTERM', cancel);
+    process.on('uncaughtException', (error) => {
+        interruptions.crash ??= { error };
+        interrupt();
+    });
+    return interruptions;
+}
+function exitBySignal(signal) {
+    process.removeAllListeners(signal);
+    process.kill(process.pid, signal);
+    return process.exit(128 + external_node_os_.constants.signals[signal]);
+}
+
+
+/***/ }),
+
 /***/ 182:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
@@ -27334,6 +27661,7 @@ function expectMatch(text, pattern, expected) {
 /* harmony export */   i_: () => (/* binding */ isReady),
 /* harmony export */   jI: () => (/* binding */ isBehindReverseProxy),
 /* harmony export */   nm: () => (/* binding */ MAX_NODES),
+/* harmony export */   u7: () => (/* binding */ OutputError),
 /* harmony export */   xv: () => (/* binding */ VERSION)
 /* harmony export */ });
 /* unused harmony export MAX_QUEUES */
@@ -27352,6 +27680,8 @@ class InputError extends Error {
         super(errors.join('\n'));
         this.errors = errors;
     }
+}
+class OutputError extends Error {
 }
 const isReady = ({ health }) => health.status === 'advertises';
 
@@ -27446,6 +27776,7 @@ function trackProgress(context, log) {
     const timeLeft = () => `${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(Math.max(0, waitMs - elapsedMs()))} left`;
     const stamp = (text) => `[${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(elapsedMs())}] ${text}`;
     let states;
+    let lastFailedPoll;
     let status = 'first poll in progress';
     let entries = [];
     let entryCount = 0;
@@ -27460,10 +27791,6 @@ function trackProgress(context, log) {
     const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined;
     function onPoll(verdict, willRetry) {
         status = (0,_report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__/* .summarize */ .e)(verdict, capability);
-        if (ticker && !willRetry) {
-            clearInterval(ticker);
-            log.setStatusLine('');
-        }
         if (!states && !willRetry)
             return;
         if (!states) {
@@ -27477,17 +27804,22 @@ function trackProgress(context, log) {
         entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES);
         entryCount += changes.length;
         states = current;
-        if (willRetry)
-            tick();
-        else
-            log.write('');
+        if (!willRetry)
+            return;
+        lastFailedPoll = verdict;
+        tick();
     }
-    function timeline() {
+    function stop() {
+        clearInterval(ticker);
+        log.setStatusLine('');
+        if (!states)
+            return undefined;
+        log.write('');
         const omittedCount = entryCount - entries.length;
         const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : [];
-        return states && { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] };
+        return { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] };
     }
-    return { onPoll, timeline };
+    return { onPoll, lastFailedPoll: () => lastFailedPoll, stop };
 }
 function collectStates({ nodes, clusterFailure }) {
     const states = new Map();
@@ -27520,207 +27852,6 @@ function describeChanges(before, after) {
         if (!after.has(key))
             changes.push(`${name}: ${state} → ${stateWhenRemoved}`);
     return changes;
-}
-
-
-/***/ }),
-
-/***/ 9476:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  v: () => (/* binding */ Publisher)
-});
-
-// EXTERNAL MODULE: external "node:fs"
-var external_node_fs_ = __nccwpck_require__(3024);
-// EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 6 modules
-var core = __nccwpck_require__(6360);
-// EXTERNAL MODULE: ./src/model.ts
-var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/report/text/markdown.ts
-var text_markdown = __nccwpck_require__(2087);
-// EXTERNAL MODULE: ./src/report/text/names.ts
-var names = __nccwpck_require__(8472);
-// EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
-var node_descriptions = __nccwpck_require__(9879);
-;// CONCATENATED MODULE: ./src/report/messages/debug.ts
-
-
-
-function describeRequest(request) {
-    const { method, url, resolvedAddress, proxy, response, members = [], failure, durationMs, } = request;
-    const error = (failure?.cause ?? failure)?.error;
-    const fields = [
-        `${method} ${(0,text_markdown/* code */.aY)(url, 400)}`,
-        resolvedAddress && `address ${resolvedAddress}`,
-        `proxy ${proxy ?? 'none'}`,
-        response && `HTTP ${response.statusCode}`,
-        response && `body ${(0,text_markdown/* code */.aY)(`${response.body}`, 300)}`,
-        members.length > 0 && `members ${(0,names/* nameMembers */.PZ)(members, 50)}`,
-        failure && (0,node_descriptions/* describeFailure */.Ic)(failure),
-        error && `error ${(0,text_markdown/* code */.aY)(error, 300)}`,
-        `${durationMs} ms`,
-    ];
-    return (0,text_markdown/* toPlainText */.bo)(fields.filter(Boolean).join(' | '));
-}
-
-// EXTERNAL MODULE: ./src/report/messages/run.ts
-var run = __nccwpck_require__(6526);
-// EXTERNAL MODULE: ./src/output/job-summary.ts
-var job_summary = __nccwpck_require__(5987);
-// EXTERNAL MODULE: external "node:util"
-var external_node_util_ = __nccwpck_require__(7975);
-;// CONCATENATED MODULE: ./src/output/log.ts
-
-
-const COLORS = { success: 'green', warning: 'yellow', failure: 'red' };
-const CLEAR_LINE = '\r\x1b[K';
-class Log {
-    #stream;
-    #keepBackticks;
-    #statusLine = '';
-    constructor(stream, { keepBackticks = false } = {}) {
-        this.#stream = stream;
-        this.#keepBackticks = keepBackticks;
-    }
-    get #isTerminal() {
-        return this.#stream.isTTY === true && process.env.TERM !== 'dumb';
-    }
-    write(markdown, tone) {
-        this.writeVerbatim((0,text_markdown/* toPlainText */.bo)(markdown, { keepBackticks: this.#keepBackticks }), tone);
-    }
-    writeVerbatim(text, tone) {
-        const lines = text.split('\n').map(text_markdown/* toLogLine */.gD).join('\n');
-        const color = tone && this.#isTerminal && !process.env.NO_COLOR && COLORS[tone];
-        const styled = color ? (0,external_node_util_.styleText)(color, lines, { validateStream: false }) : lines;
-        this.#stream.write(`${this.#statusLine && CLEAR_LINE}${styled}\n${this.#statusLine}`);
-    }
-    writeTo(stream, line) {
-        if (this.#statusLine)
-            this.#stream.write(CLEAR_LINE);
-        stream.write(`${(0,text_markdown/* toLogLine */.gD)(line)}\n`);
-        if (this.#statusLine)
-            this.#stream.write(this.#statusLine);
-    }
-    writeTable({ rows }) {
-        const header = Object.keys(rows[0]?.cells ?? {});
-        const body = rows.map(({ cells }) => Object.values(cells).map((cell) => (0,text_markdown/* toPlainText */.bo)(cell)));
-        const widths = header.map((title, column) => {
-            const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0));
-            return width && Math.max(width, title.length) + 2;
-        });
-        const align = (cells) => widths
-            .map((width, column) => (width ? cells[column]?.padEnd(width) : ''))
-            .join('')
-            .trimEnd();
-        this.writeVerbatim(align(header.map((title) => title.toUpperCase())));
-        for (const [index, cells] of body.entries())
-            this.writeVerbatim(align(cells), rows[index]?.tone);
-    }
-    setStatusLine(markdown) {
-        if (!this.#isTerminal || process.env.CI)
-            return;
-        this.#statusLine = (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(markdown)).slice(0, (this.#stream.columns || 80) - 1);
-        this.#stream.write(CLEAR_LINE + this.#statusLine);
-    }
-}
-
-;// CONCATENATED MODULE: ./src/output/publisher.ts
-
-
-
-
-
-
-
-
-class Publisher {
-    log;
-    #invocation;
-    #isOnGitHub = Boolean(process.env.GITHUB_OUTPUT);
-    constructor(invocation) {
-        this.#invocation = invocation;
-        this.log = new Log(invocation.isJson ? process.stderr : process.stdout, {
-            keepBackticks: !invocation.isCli,
-        });
-    }
-    get #canUseCommands() {
-        return this.#isOnGitHub && !this.#invocation.isJson;
-    }
-    setOutput(name, value) {
-        const file = process.env.GITHUB_OUTPUT;
-        if (!file)
-            return;
-        (0,external_node_fs_.appendFileSync)(file, '');
-        core/* setOutput */.uH(name, value);
-    }
-    maskInput(name) {
-        const value = this.#isOnGitHub && !this.#invocation.isCli && core/* getInput */.V4(name);
-        if (value)
-            core/* setSecret */.Pq(value);
-    }
-    trace = (request) => {
-        if (!this.#invocation.isVerbose)
-            return;
-        const line = describeRequest(request);
-        if (this.#canUseCommands && !this.#invocation.isCli)
-            core/* debug */.Yz((0,text_markdown/* toLogLine */.gD)(line));
-        else
-            this.log.writeTo(process.stderr, `debug: ${line}`);
-    };
-    warn(warnings) {
-        for (const warning of warnings) {
-            if (this.#canUseCommands)
-                core/* warning */.$e((0,text_markdown/* toLogLine */.gD)(warning));
-            else
-                this.log.writeTo(process.stderr, `Warning: ${warning}`);
-        }
-    }
-    publish(report, log = this.#invocation.isJson ? undefined : this.log) {
-        if (log)
-            this.#writeLog(report, log);
-        const file = process.env.GITHUB_STEP_SUMMARY;
-        try {
-            if (file)
-                (0,external_node_fs_.appendFileSync)(file, (0,job_summary/* renderSummary */.B)(report, new Date()));
-        }
-        catch (error) {
-            this.log.writeVerbatim(`Could not write the job summary: ${error}`);
-        }
-    }
-    publishError(error) {
-        const log = this.#invocation.isCli ? new Log(process.stderr) : this.log;
-        if (error instanceof Error && !(error instanceof model/* InputError */.dz))
-            log.writeVerbatim(`${error.stack}`);
-        const report = (0,run/* describeError */.U)(error, this.#invocation);
-        this.publish(report, log);
-        return report;
-    }
-    #writeLog({ tone, headline, note, warning, table, advice, closing }, log) {
-        if (table && !table.isLogged) {
-            log.writeTable(table);
-            log.write('');
-        }
-        log.write(headline, tone);
-        if (note)
-            log.write(note);
-        const body = [warning, (0,text_markdown/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
-        if (!body)
-            return;
-        if (this.#canUseCommands) {
-            const annotate = tone === 'failure' ? core/* error */.z3 : core/* warning */.$e;
-            const message = (0,text_markdown/* toPlainText */.bo)(body, { keepBackticks: !this.#invocation.isCli })
-                .split('\n')
-                .map(text_markdown/* toLogLine */.gD)
-                .join('\n');
-            annotate(message, { title: (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(headline)) });
-        }
-        else
-            log.write(`\n${body}`);
-    }
 }
 
 
@@ -30569,14 +30700,20 @@ const MESSAGES = {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   U: () => (/* binding */ describeError),
-/* harmony export */   i: () => (/* binding */ HOW_TO_RERUN)
+/* harmony export */   Uc: () => (/* binding */ describeError),
+/* harmony export */   "if": () => (/* binding */ HOW_TO_RERUN),
+/* harmony export */   wS: () => (/* binding */ CANCELED)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 /* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2087);
 
 
 const HOW_TO_RERUN = 'After a fix, rerun this job. If you edited the workflow, start a new run instead, because a rerun uses the old file.';
+const CANCELED = {
+    tone: 'failure',
+    headline: 'Failed: the run was canceled',
+    advice: ['No poll had finished, so nothing is known about the nodes.'],
+};
 function describeError(error, { isCli }) {
     if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .InputError */ .dz)
         return {
@@ -30584,6 +30721,14 @@ function describeError(error, { isCli }) {
             headline: 'Failed: invalid input, so no node was probed',
             advice: error.errors.map((line) => (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(line)),
             closing: isCli ? 'Run `htfifo-gate --help` for usage.' : HOW_TO_RERUN,
+        };
+    if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .OutputError */ .u7)
+        return {
+            tone: 'failure',
+            headline: 'Failed: could not write the step outputs',
+            advice: [
+                `Writing to \`GITHUB_OUTPUT\` failed: ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(error.message, 300)}. If this job runs in a container, its user must be able to write the runner's files, so set \`--user\` in the container's \`options\` to the runner's UID.`,
+            ],
         };
     return {
         tone: 'failure',
@@ -30743,6 +30888,7 @@ const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section}
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
+  v: () => (/* binding */ describeCancellation),
   X: () => (/* binding */ describeVerdict)
 });
 
@@ -30815,7 +30961,7 @@ function describeVerdict(verdict, context, timeline) {
             failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),
         },
         advice: (0,advice_list/* advise */.T)(verdict, context),
-        closing: outcome === 'failed' && !context.isCli ? run/* HOW_TO_RERUN */.i : '',
+        closing: outcome === 'failed' && !context.isCli ? run/* HOW_TO_RERUN */["if"] : '',
         inputWarnings: warnings,
         timeline,
         footer: [
@@ -30823,6 +30969,14 @@ function describeVerdict(verdict, context, timeline) {
             ...(waitMs > 0 ? [`wait ${(0,numbers/* formatDuration */.a3)(waitMs)}`] : []),
             (0,cluster/* describeMembership */.wh)(verdict),
         ],
+    };
+}
+function describeCancellation(lastPoll, context, timeline) {
+    if (!lastPoll)
+        return { ...run/* CANCELED */.wS, inputWarnings: context.inputs.warnings };
+    return {
+        ...describeVerdict(lastPoll, context, timeline),
+        headline: `${run/* CANCELED */.wS.headline}. Last poll: ${(0,headline/* summarize */.e)(lastPoll, context.inputs.capability)}`,
     };
 }
 

@@ -557,15 +557,14 @@ const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 
 __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
 /* harmony import */ var _inputs_action_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4371);
-/* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(5722);
+/* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(5722);
 /* harmony import */ var _inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5443);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(182);
-/* harmony import */ var _output_json_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7711);
-/* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(6262);
-/* harmony import */ var _output_publisher_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(1317);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(6763);
-/* harmony import */ var _probe_transport_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(1970);
-/* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(4937);
+/* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(806);
+/* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6262);
+/* harmony import */ var _output_result_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1636);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(691);
+/* harmony import */ var _probe_transport_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(1970);
+/* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(4937);
 
 
 
@@ -575,37 +574,26 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 
 
 
-
-process.exitCode = 1;
 const args = process.argv.slice(2);
 const isCli = args.length > 0 || process.env.INPUT_PEERS === undefined;
 const cli = isCli ? (await Promise.all(/* import() */[__nccwpck_require__.e(179), __nccwpck_require__.e(811)]).then(__nccwpck_require__.bind(__nccwpck_require__, 2811))).parseCommandLine(args) : undefined;
 const invocation = cli ?? (0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .invokedAsAction */ .p)();
-const publisher = new _output_publisher_js__WEBPACK_IMPORTED_MODULE_5__/* .Publisher */ .v(invocation);
-process.once('uncaughtException', (error) => {
-    const report = publisher.publishError(error);
-    if (invocation.isJson)
-        console.log((0,_output_json_js__WEBPACK_IMPORTED_MODULE_3__/* .toJsonDocument */ .d)(report));
-    process.exit(isCli && error instanceof _model_js__WEBPACK_IMPORTED_MODULE_2__/* .InputError */ .dz ? 2 : 1);
+await (0,_lifecycle_js__WEBPACK_IMPORTED_MODULE_2__/* .runLifecycle */ .C)(invocation, async ({ publisher, onCancel }) => {
+    publisher.maskInput('secret-access-key');
+    publisher.setOutput('all-advertise', false);
+    publisher.setOutput('report', '[]');
+    const inputs = cli ? cli.readInputs() : (0,_inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__/* .readInputs */ .Ko)((0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .createActionReader */ .Q)());
+    publisher.warn(inputs.warnings);
+    const context = (0,_inputs_context_js__WEBPACK_IMPORTED_MODULE_8__/* .readContext */ .y)(inputs, invocation);
+    const progress = (0,_output_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .trackProgress */ .Z)(context, publisher.log);
+    onCancel(() => {
+        const lastPoll = progress.lastFailedPoll();
+        return (0,_output_result_js__WEBPACK_IMPORTED_MODULE_4__/* .toGateResult */ .Q)((0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__/* .describeCancellation */ .v)(lastPoll, context, progress.stop()), inputs, lastPoll);
+    });
+    const network = { connect: await (0,_probe_transport_js__WEBPACK_IMPORTED_MODULE_6__/* .loadTransport */ .s)(), trace: publisher.trace };
+    const verdict = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_5__/* .pollCluster */ .C)(inputs, network, progress.onPoll);
+    return (0,_output_result_js__WEBPACK_IMPORTED_MODULE_4__/* .toGateResult */ .Q)((0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__/* .describeVerdict */ .X)(verdict, context, progress.stop()), inputs, verdict);
 });
-publisher.maskInput('secret-access-key');
-publisher.setOutput('all-advertise', false);
-publisher.setOutput('report', '[]');
-const inputs = cli ? cli.readInputs() : (0,_inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__/* .readInputs */ .Ko)((0,_inputs_action_js__WEBPACK_IMPORTED_MODULE_0__/* .createActionReader */ .Q)());
-publisher.warn(inputs.warnings);
-const context = (0,_inputs_context_js__WEBPACK_IMPORTED_MODULE_9__/* .readContext */ .y)(inputs, invocation);
-const network = { connect: await (0,_probe_transport_js__WEBPACK_IMPORTED_MODULE_7__/* .loadTransport */ .s)(), trace: publisher.trace };
-const progress = (0,_output_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .trackProgress */ .Z)(context, publisher.log);
-const verdict = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_6__/* .pollCluster */ .C)(inputs, network, progress.onPoll);
-const report = (0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_8__/* .describeVerdict */ .X)(verdict, context, progress.timeline());
-publisher.setOutput('report', (0,_output_json_js__WEBPACK_IMPORTED_MODULE_3__/* .toReportOutput */ .B)(verdict));
-publisher.publish(report);
-if (invocation.isJson)
-    console.log((0,_output_json_js__WEBPACK_IMPORTED_MODULE_3__/* .toJsonDocument */ .d)(report, verdict, inputs));
-if (verdict.outcome === 'passed')
-    publisher.setOutput('all-advertise', true);
-if (verdict.outcome !== 'failed')
-    process.exitCode = 0;
 
 __webpack_async_result__();
 } catch(e) { __webpack_async_result__(e); } }, 1);
@@ -994,6 +982,351 @@ function expectMatch(text, pattern, expected) {
 
 /***/ }),
 
+/***/ 806:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  C: () => (/* binding */ runLifecycle)
+});
+
+// EXTERNAL MODULE: external "node:events"
+var external_node_events_ = __nccwpck_require__(8474);
+;// CONCATENATED MODULE: external "node:os"
+const external_node_os_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:os");
+// EXTERNAL MODULE: external "node:timers/promises"
+var promises_ = __nccwpck_require__(8500);
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __nccwpck_require__(3024);
+// EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 6 modules
+var core = __nccwpck_require__(6360);
+// EXTERNAL MODULE: ./src/report/text/markdown.ts
+var text_markdown = __nccwpck_require__(2087);
+// EXTERNAL MODULE: ./src/report/text/names.ts
+var names = __nccwpck_require__(8472);
+// EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
+var node_descriptions = __nccwpck_require__(9879);
+;// CONCATENATED MODULE: ./src/report/messages/debug.ts
+
+
+
+function describeRequest(request) {
+    const { method, url, resolvedAddress, proxy, response, members = [], failure, durationMs, } = request;
+    const error = (failure?.cause ?? failure)?.error;
+    const fields = [
+        `${method} ${(0,text_markdown/* code */.aY)(url, 400)}`,
+        resolvedAddress && `address ${resolvedAddress}`,
+        `proxy ${proxy ?? 'none'}`,
+        response && `HTTP ${response.statusCode}`,
+        response && `body ${(0,text_markdown/* code */.aY)(`${response.body}`, 300)}`,
+        members.length > 0 && `members ${(0,names/* nameMembers */.PZ)(members, 50)}`,
+        failure && (0,node_descriptions/* describeFailure */.Ic)(failure),
+        error && `error ${(0,text_markdown/* code */.aY)(error, 300)}`,
+        `${durationMs} ms`,
+    ];
+    return (0,text_markdown/* toPlainText */.bo)(fields.filter(Boolean).join(' | '));
+}
+
+// EXTERNAL MODULE: ./src/report/messages/run.ts
+var messages_run = __nccwpck_require__(6526);
+// EXTERNAL MODULE: ./src/report/text/numbers.ts
+var numbers = __nccwpck_require__(7450);
+;// CONCATENATED MODULE: ./src/output/job-summary.ts
+
+
+
+const ICONS = { success: '✅', warning: '⚠️', failure: '❌' };
+const MAX_OPEN_ROWS = 10;
+const MAX_FAILING_ROWS = 5;
+function renderSummary(report, date) {
+    const { tone, headline, note, warning, table, advice, closing, timeline } = report;
+    const { inputWarnings = [], footer = [] } = report;
+    const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0;
+    const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+    const blocks = [
+        `## ${ICONS[tone]} ${headline}`,
+        note,
+        warning,
+        ...inputWarnings.map((line) => `${ICONS.warning} ${(0,text_markdown/* code */.aY)(line)}`),
+        table && (isLong ? renderFailingRows(table) : renderTable(table.rows)),
+        advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
+        (0,text_markdown/* toNumberedList */.SO)(advice),
+        closing,
+        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.rows)),
+        timeline && renderTimeline(timeline),
+        `<sub>${[time, ...footer, `htfifo-gate ${model/* VERSION */.xv}`].join(' · ')}</sub>`,
+    ];
+    return `${blocks.filter(Boolean).join('\n\n')}\n`;
+}
+function renderFailingRows({ failingRows }) {
+    if (failingRows.length === 0)
+        return '';
+    const hiddenCount = failingRows.length - MAX_FAILING_ROWS;
+    const table = renderTable(failingRows.slice(0, MAX_FAILING_ROWS));
+    return hiddenCount > 0 ? `${table}\n\nAnd ${hiddenCount} more in the full table below.` : table;
+}
+function renderTable(rows) {
+    const header = Object.keys(rows[0]?.cells ?? {});
+    const body = rows.map(({ tone, cells }) => Object.values({ ...cells, Status: `${ICONS[tone]} ${cells.Status}` }));
+    return [header, header.map(() => '---'), ...body]
+        .map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`)
+        .join('\n');
+}
+const escapeCell = (cell) => cell.replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
+const renderTimeline = ({ elapsedMs, entries }) => collapse(`Waited ${(0,numbers/* formatSeconds */.Xo)(elapsedMs)}`, entries.map((entry) => `- ${entry}`).join('\n'));
+const collapse = (title, content) => `<details><summary>${title}</summary>\n\n${content}\n\n</details>`;
+
+// EXTERNAL MODULE: ./src/output/json.ts
+var json = __nccwpck_require__(7711);
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __nccwpck_require__(7975);
+;// CONCATENATED MODULE: ./src/output/log.ts
+
+
+const COLORS = { success: 'green', warning: 'yellow', failure: 'red' };
+const CLEAR_LINE = '\r\x1b[K';
+class Log {
+    #stream;
+    #keepBackticks;
+    #statusLine = '';
+    constructor(stream, { keepBackticks = false } = {}) {
+        this.#stream = stream;
+        this.#keepBackticks = keepBackticks;
+    }
+    get #isTerminal() {
+        return this.#stream.isTTY === true && process.env.TERM !== 'dumb';
+    }
+    write(markdown, tone) {
+        this.writeVerbatim((0,text_markdown/* toPlainText */.bo)(markdown, { keepBackticks: this.#keepBackticks }), tone);
+    }
+    writeVerbatim(text, tone) {
+        const lines = text.split('\n').map(text_markdown/* toLogLine */.gD).join('\n');
+        const color = tone && this.#isTerminal && !process.env.NO_COLOR && COLORS[tone];
+        const styled = color ? (0,external_node_util_.styleText)(color, lines, { validateStream: false }) : lines;
+        this.#stream.write(`${this.#statusLine && CLEAR_LINE}${styled}\n${this.#statusLine}`);
+    }
+    writeTo(stream, line) {
+        if (this.#statusLine)
+            this.#stream.write(CLEAR_LINE);
+        stream.write(`${(0,text_markdown/* toLogLine */.gD)(line)}\n`);
+        if (this.#statusLine)
+            this.#stream.write(this.#statusLine);
+    }
+    writeTable({ rows }) {
+        const header = Object.keys(rows[0]?.cells ?? {});
+        const body = rows.map(({ cells }) => Object.values(cells).map((cell) => (0,text_markdown/* toPlainText */.bo)(cell)));
+        const widths = header.map((title, column) => {
+            const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0));
+            return width && Math.max(width, title.length) + 2;
+        });
+        const align = (cells) => widths
+            .map((width, column) => (width ? cells[column]?.padEnd(width) : ''))
+            .join('')
+            .trimEnd();
+        this.writeVerbatim(align(header.map((title) => title.toUpperCase())));
+        for (const [index, cells] of body.entries())
+            this.writeVerbatim(align(cells), rows[index]?.tone);
+    }
+    setStatusLine(markdown) {
+        if (!this.#isTerminal || process.env.CI || !(markdown || this.#statusLine))
+            return;
+        this.#statusLine = (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(markdown)).slice(0, (this.#stream.columns || 80) - 1);
+        this.#stream.write(CLEAR_LINE + this.#statusLine);
+    }
+}
+
+;// CONCATENATED MODULE: ./src/output/publisher.ts
+
+
+
+
+
+
+
+
+
+class Publisher {
+    log;
+    #invocation;
+    #isOnGitHub = Boolean(process.env.GITHUB_OUTPUT);
+    constructor(invocation) {
+        this.#invocation = invocation;
+        this.log = new Log(invocation.isJson ? process.stderr : process.stdout, {
+            keepBackticks: !invocation.isCli,
+        });
+        process.stderr.on('error', () => undefined);
+        process.stdout.on('error', ({ code, message }) => {
+            if (code !== 'EPIPE' && code !== 'ECONNRESET')
+                process.stderr.write(`Could not write to stdout: ${message}\n`);
+        });
+    }
+    get #canUseCommands() {
+        return this.#isOnGitHub && !this.#invocation.isJson;
+    }
+    setOutput(name, value) {
+        const file = process.env.GITHUB_OUTPUT;
+        if (!file)
+            return;
+        try {
+            (0,external_node_fs_.appendFileSync)(file, '');
+            core/* setOutput */.uH(name, value);
+        }
+        catch (error) {
+            throw new model/* OutputError */.u7(error.message);
+        }
+    }
+    maskInput(name) {
+        const value = this.#isOnGitHub && !this.#invocation.isCli && core/* getInput */.V4(name);
+        if (value)
+            core/* setSecret */.Pq(value);
+    }
+    trace = (request) => {
+        if (!this.#invocation.isVerbose)
+            return;
+        const line = describeRequest(request);
+        if (this.#canUseCommands && !this.#invocation.isCli)
+            core/* debug */.Yz((0,text_markdown/* toLogLine */.gD)(line));
+        else
+            this.log.writeTo(process.stderr, `debug: ${line}`);
+    };
+    warn(warnings) {
+        for (const warning of warnings) {
+            if (this.#canUseCommands)
+                core/* warning */.$e((0,text_markdown/* toLogLine */.gD)(warning));
+            else
+                this.log.writeTo(process.stderr, `Warning: ${warning}`);
+        }
+    }
+    publish(result, log = this.#invocation.isJson ? undefined : this.log) {
+        const { report, outputs = {}, successOutput, toJson = () => (0,json/* toJsonDocument */.d)(report) } = result;
+        const summary = renderSummary(report, new Date());
+        for (const [name, value] of Object.entries(outputs))
+            this.setOutput(name, value);
+        if (log)
+            this.#writeLog(report, log);
+        if (this.#invocation.isJson)
+            process.stdout.write(`${toJson()}\n`);
+        if (successOutput)
+            this.setOutput(successOutput, true);
+        this.#writeSummary(summary);
+    }
+    publishError(error) {
+        this.log.setStatusLine('');
+        const log = this.#invocation.isCli ? new Log(process.stderr) : this.log;
+        const isExpected = error instanceof model/* InputError */.dz || error instanceof model/* OutputError */.u7;
+        if (error instanceof Error && !isExpected)
+            log.writeVerbatim(`${error.stack}`);
+        this.publish({ report: (0,messages_run/* describeError */.Uc)(error, this.#invocation) }, log);
+    }
+    async flush() {
+        for (const stream of [process.stdout, process.stderr])
+            await new Promise((resolve) => stream.write('', resolve));
+    }
+    #writeSummary(summary) {
+        const file = process.env.GITHUB_STEP_SUMMARY;
+        try {
+            if (file)
+                (0,external_node_fs_.appendFileSync)(file, summary);
+        }
+        catch (error) {
+            this.log.writeVerbatim(`Could not write the job summary: ${error}`);
+        }
+    }
+    #writeLog({ tone, headline, note, warning, table, advice, closing }, log) {
+        if (table && !table.isLogged) {
+            log.writeTable(table);
+            log.write('');
+        }
+        log.write(headline, tone);
+        if (note)
+            log.write(note);
+        const body = [warning, (0,text_markdown/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
+        if (!body)
+            return;
+        if (this.#canUseCommands) {
+            const annotate = tone === 'failure' ? core/* error */.z3 : core/* warning */.$e;
+            const message = (0,text_markdown/* toPlainText */.bo)(body, { keepBackticks: !this.#invocation.isCli })
+                .split('\n')
+                .map(text_markdown/* toLogLine */.gD)
+                .join('\n');
+            annotate(message, { title: (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(headline)) });
+        }
+        else
+            log.write(`\n${body}`);
+    }
+}
+
+;// CONCATENATED MODULE: ./src/lifecycle.ts
+
+
+
+
+
+
+const FLUSH_TIMEOUT_MS = 1_000;
+async function runLifecycle(invocation, stages) {
+    process.exitCode = 1;
+    const publisher = new Publisher(invocation);
+    const interruptions = watchInterruptions();
+    let getCanceledResult = () => ({ report: messages_run/* CANCELED */.wS });
+    const run = {
+        publisher,
+        onCancel(getResult) {
+            getCanceledResult = getResult;
+        },
+        deferInterruptions: interruptions.defer,
+    };
+    try {
+        const finished = await Promise.race([stages(run), interruptions.first]);
+        if (interruptions.crash)
+            throw interruptions.crash.error;
+        publisher.publish(finished ?? getCanceledResult());
+        if (finished?.hasPassed)
+            process.exitCode = 0;
+    }
+    catch (error) {
+        publisher.publishError(error);
+        if (invocation.isCli && error instanceof model/* InputError */.dz)
+            process.exitCode = 2;
+    }
+    await Promise.race([publisher.flush(), interruptions.first.then(() => (0,promises_.setTimeout)(FLUSH_TIMEOUT_MS))]);
+    return interruptions.signal ? exitBySignal(interruptions.signal) : process.exit();
+}
+function watchInterruptions() {
+    const immediate = new AbortController();
+    let deferred;
+    const interruptions = {
+        first: (0,external_node_events_.once)(immediate.signal, 'abort').then(() => undefined),
+        defer() {
+            deferred ??= new AbortController();
+            return deferred.signal;
+        },
+    };
+    const interrupt = () => (deferred ?? immediate).abort();
+    const cancel = (signal) => {
+        if (!deferred)
+            interruptions.signal ??= signal;
+        interrupt();
+    };
+    process.on('SIGINT', cancel).on('SIGTERM', cancel);
+    process.on('uncaughtException', (error) => {
+        interruptions.crash ??= { error };
+        interrupt();
+    });
+    return interruptions;
+}
+function exitBySignal(signal) {
+    process.removeAllListeners(signal);
+    process.kill(process.pid, signal);
+    return process.exit(128 + external_node_os_namespaceObject.constants.signals[signal]);
+}
+
+
+/***/ }),
+
 /***/ 182:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
@@ -1008,6 +1341,7 @@ function expectMatch(text, pattern, expected) {
 /* harmony export */   i_: () => (/* binding */ isReady),
 /* harmony export */   jI: () => (/* binding */ isBehindReverseProxy),
 /* harmony export */   nm: () => (/* binding */ MAX_NODES),
+/* harmony export */   u7: () => (/* binding */ OutputError),
 /* harmony export */   xv: () => (/* binding */ VERSION)
 /* harmony export */ });
 const VERSION = '1.0.0';
@@ -1025,6 +1359,8 @@ class InputError extends Error {
         super(errors.join('\n'));
         this.errors = errors;
     }
+}
+class OutputError extends Error {
 }
 const isReady = ({ health }) => health.status === 'advertises';
 
@@ -1112,6 +1448,7 @@ function trackProgress(context, log) {
     const timeLeft = () => `${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(Math.max(0, waitMs - elapsedMs()))} left`;
     const stamp = (text) => `[${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(elapsedMs())}] ${text}`;
     let states;
+    let lastFailedPoll;
     let status = 'first poll in progress';
     let entries = [];
     let entryCount = 0;
@@ -1126,10 +1463,6 @@ function trackProgress(context, log) {
     const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined;
     function onPoll(verdict, willRetry) {
         status = (0,_report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__/* .summarize */ .e)(verdict, capability);
-        if (ticker && !willRetry) {
-            clearInterval(ticker);
-            log.setStatusLine('');
-        }
         if (!states && !willRetry)
             return;
         if (!states) {
@@ -1143,17 +1476,22 @@ function trackProgress(context, log) {
         entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES);
         entryCount += changes.length;
         states = current;
-        if (willRetry)
-            tick();
-        else
-            log.write('');
+        if (!willRetry)
+            return;
+        lastFailedPoll = verdict;
+        tick();
     }
-    function timeline() {
+    function stop() {
+        clearInterval(ticker);
+        log.setStatusLine('');
+        if (!states)
+            return undefined;
+        log.write('');
         const omittedCount = entryCount - entries.length;
         const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : [];
-        return states && { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] };
+        return { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] };
     }
-    return { onPoll, timeline };
+    return { onPoll, lastFailedPoll: () => lastFailedPoll, stop };
 }
 function collectStates({ nodes, clusterFailure }) {
     const states = new Map();
@@ -1191,248 +1529,21 @@ function describeChanges(before, after) {
 
 /***/ }),
 
-/***/ 1317:
+/***/ 1636:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Q: () => (/* binding */ toGateResult)
+/* harmony export */ });
+/* harmony import */ var _json_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7711);
 
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  v: () => (/* binding */ Publisher)
+const toGateResult = (report, inputs, verdict) => ({
+    report,
+    hasPassed: verdict !== undefined && verdict.outcome !== 'failed',
+    outputs: verdict ? { report: (0,_json_js__WEBPACK_IMPORTED_MODULE_0__/* .toReportOutput */ .B)(verdict) } : {},
+    ...(verdict?.outcome === 'passed' && { successOutput: 'all-advertise' }),
+    toJson: () => (0,_json_js__WEBPACK_IMPORTED_MODULE_0__/* .toJsonDocument */ .d)(report, verdict, inputs),
 });
-
-// EXTERNAL MODULE: external "node:fs"
-var external_node_fs_ = __nccwpck_require__(3024);
-// EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 6 modules
-var core = __nccwpck_require__(6360);
-// EXTERNAL MODULE: ./src/model.ts
-var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/report/text/markdown.ts
-var text_markdown = __nccwpck_require__(2087);
-// EXTERNAL MODULE: ./src/report/text/names.ts
-var names = __nccwpck_require__(8472);
-// EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
-var node_descriptions = __nccwpck_require__(9879);
-;// CONCATENATED MODULE: ./src/report/messages/debug.ts
-
-
-
-function describeRequest(request) {
-    const { method, url, resolvedAddress, proxy, response, members = [], failure, durationMs, } = request;
-    const error = (failure?.cause ?? failure)?.error;
-    const fields = [
-        `${method} ${(0,text_markdown/* code */.aY)(url, 400)}`,
-        resolvedAddress && `address ${resolvedAddress}`,
-        `proxy ${proxy ?? 'none'}`,
-        response && `HTTP ${response.statusCode}`,
-        response && `body ${(0,text_markdown/* code */.aY)(`${response.body}`, 300)}`,
-        members.length > 0 && `members ${(0,names/* nameMembers */.PZ)(members, 50)}`,
-        failure && (0,node_descriptions/* describeFailure */.Ic)(failure),
-        error && `error ${(0,text_markdown/* code */.aY)(error, 300)}`,
-        `${durationMs} ms`,
-    ];
-    return (0,text_markdown/* toPlainText */.bo)(fields.filter(Boolean).join(' | '));
-}
-
-// EXTERNAL MODULE: ./src/report/messages/run.ts
-var run = __nccwpck_require__(6526);
-// EXTERNAL MODULE: ./src/report/text/numbers.ts
-var numbers = __nccwpck_require__(7450);
-;// CONCATENATED MODULE: ./src/output/job-summary.ts
-
-
-
-const ICONS = { success: '✅', warning: '⚠️', failure: '❌' };
-const MAX_OPEN_ROWS = 10;
-const MAX_FAILING_ROWS = 5;
-function renderSummary(report, date) {
-    const { tone, headline, note, warning, table, advice, closing, timeline } = report;
-    const { inputWarnings = [], footer = [] } = report;
-    const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0;
-    const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-    const blocks = [
-        `## ${ICONS[tone]} ${headline}`,
-        note,
-        warning,
-        ...inputWarnings.map((line) => `${ICONS.warning} ${(0,text_markdown/* code */.aY)(line)}`),
-        table && (isLong ? renderFailingRows(table) : renderTable(table.rows)),
-        advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
-        (0,text_markdown/* toNumberedList */.SO)(advice),
-        closing,
-        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.rows)),
-        timeline && renderTimeline(timeline),
-        `<sub>${[time, ...footer, `htfifo-gate ${model/* VERSION */.xv}`].join(' · ')}</sub>`,
-    ];
-    return `${blocks.filter(Boolean).join('\n\n')}\n`;
-}
-function renderFailingRows({ failingRows }) {
-    if (failingRows.length === 0)
-        return '';
-    const hiddenCount = failingRows.length - MAX_FAILING_ROWS;
-    const table = renderTable(failingRows.slice(0, MAX_FAILING_ROWS));
-    return hiddenCount > 0 ? `${table}\n\nAnd ${hiddenCount} more in the full table below.` : table;
-}
-function renderTable(rows) {
-    const header = Object.keys(rows[0]?.cells ?? {});
-    const body = rows.map(({ tone, cells }) => Object.values({ ...cells, Status: `${ICONS[tone]} ${cells.Status}` }));
-    return [header, header.map(() => '---'), ...body]
-        .map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`)
-        .join('\n');
-}
-const escapeCell = (cell) => cell.replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
-const renderTimeline = ({ elapsedMs, entries }) => collapse(`Waited ${(0,numbers/* formatSeconds */.Xo)(elapsedMs)}`, entries.map((entry) => `- ${entry}`).join('\n'));
-const collapse = (title, content) => `<details><summary>${title}</summary>\n\n${content}\n\n</details>`;
-
-// EXTERNAL MODULE: external "node:util"
-var external_node_util_ = __nccwpck_require__(7975);
-;// CONCATENATED MODULE: ./src/output/log.ts
-
-
-const COLORS = { success: 'green', warning: 'yellow', failure: 'red' };
-const CLEAR_LINE = '\r\x1b[K';
-class Log {
-    #stream;
-    #keepBackticks;
-    #statusLine = '';
-    constructor(stream, { keepBackticks = false } = {}) {
-        this.#stream = stream;
-        this.#keepBackticks = keepBackticks;
-    }
-    get #isTerminal() {
-        return this.#stream.isTTY === true && process.env.TERM !== 'dumb';
-    }
-    write(markdown, tone) {
-        this.writeVerbatim((0,text_markdown/* toPlainText */.bo)(markdown, { keepBackticks: this.#keepBackticks }), tone);
-    }
-    writeVerbatim(text, tone) {
-        const lines = text.split('\n').map(text_markdown/* toLogLine */.gD).join('\n');
-        const color = tone && this.#isTerminal && !process.env.NO_COLOR && COLORS[tone];
-        const styled = color ? (0,external_node_util_.styleText)(color, lines, { validateStream: false }) : lines;
-        this.#stream.write(`${this.#statusLine && CLEAR_LINE}${styled}\n${this.#statusLine}`);
-    }
-    writeTo(stream, line) {
-        if (this.#statusLine)
-            this.#stream.write(CLEAR_LINE);
-        stream.write(`${(0,text_markdown/* toLogLine */.gD)(line)}\n`);
-        if (this.#statusLine)
-            this.#stream.write(this.#statusLine);
-    }
-    writeTable({ rows }) {
-        const header = Object.keys(rows[0]?.cells ?? {});
-        const body = rows.map(({ cells }) => Object.values(cells).map((cell) => (0,text_markdown/* toPlainText */.bo)(cell)));
-        const widths = header.map((title, column) => {
-            const width = Math.max(...body.map((cells) => cells[column]?.length ?? 0));
-            return width && Math.max(width, title.length) + 2;
-        });
-        const align = (cells) => widths
-            .map((width, column) => (width ? cells[column]?.padEnd(width) : ''))
-            .join('')
-            .trimEnd();
-        this.writeVerbatim(align(header.map((title) => title.toUpperCase())));
-        for (const [index, cells] of body.entries())
-            this.writeVerbatim(align(cells), rows[index]?.tone);
-    }
-    setStatusLine(markdown) {
-        if (!this.#isTerminal || process.env.CI)
-            return;
-        this.#statusLine = (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(markdown)).slice(0, (this.#stream.columns || 80) - 1);
-        this.#stream.write(CLEAR_LINE + this.#statusLine);
-    }
-}
-
-;// CONCATENATED MODULE: ./src/output/publisher.ts
-
-
-
-
-
-
-
-
-class Publisher {
-    log;
-    #invocation;
-    #isOnGitHub = Boolean(process.env.GITHUB_OUTPUT);
-    constructor(invocation) {
-        this.#invocation = invocation;
-        this.log = new Log(invocation.isJson ? process.stderr : process.stdout, {
-            keepBackticks: !invocation.isCli,
-        });
-    }
-    get #canUseCommands() {
-        return this.#isOnGitHub && !this.#invocation.isJson;
-    }
-    setOutput(name, value) {
-        const file = process.env.GITHUB_OUTPUT;
-        if (!file)
-            return;
-        (0,external_node_fs_.appendFileSync)(file, '');
-        core/* setOutput */.uH(name, value);
-    }
-    maskInput(name) {
-        const value = this.#isOnGitHub && !this.#invocation.isCli && core/* getInput */.V4(name);
-        if (value)
-            core/* setSecret */.Pq(value);
-    }
-    trace = (request) => {
-        if (!this.#invocation.isVerbose)
-            return;
-        const line = describeRequest(request);
-        if (this.#canUseCommands && !this.#invocation.isCli)
-            core/* debug */.Yz((0,text_markdown/* toLogLine */.gD)(line));
-        else
-            this.log.writeTo(process.stderr, `debug: ${line}`);
-    };
-    warn(warnings) {
-        for (const warning of warnings) {
-            if (this.#canUseCommands)
-                core/* warning */.$e((0,text_markdown/* toLogLine */.gD)(warning));
-            else
-                this.log.writeTo(process.stderr, `Warning: ${warning}`);
-        }
-    }
-    publish(report, log = this.#invocation.isJson ? undefined : this.log) {
-        if (log)
-            this.#writeLog(report, log);
-        const file = process.env.GITHUB_STEP_SUMMARY;
-        try {
-            if (file)
-                (0,external_node_fs_.appendFileSync)(file, renderSummary(report, new Date()));
-        }
-        catch (error) {
-            this.log.writeVerbatim(`Could not write the job summary: ${error}`);
-        }
-    }
-    publishError(error) {
-        const log = this.#invocation.isCli ? new Log(process.stderr) : this.log;
-        if (error instanceof Error && !(error instanceof model/* InputError */.dz))
-            log.writeVerbatim(`${error.stack}`);
-        const report = (0,run/* describeError */.U)(error, this.#invocation);
-        this.publish(report, log);
-        return report;
-    }
-    #writeLog({ tone, headline, note, warning, table, advice, closing }, log) {
-        if (table && !table.isLogged) {
-            log.writeTable(table);
-            log.write('');
-        }
-        log.write(headline, tone);
-        if (note)
-            log.write(note);
-        const body = [warning, (0,text_markdown/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
-        if (!body)
-            return;
-        if (this.#canUseCommands) {
-            const annotate = tone === 'failure' ? core/* error */.z3 : core/* warning */.$e;
-            const message = (0,text_markdown/* toPlainText */.bo)(body, { keepBackticks: !this.#invocation.isCli })
-                .split('\n')
-                .map(text_markdown/* toLogLine */.gD)
-                .join('\n');
-            annotate(message, { title: (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(headline)) });
-        }
-        else
-            log.write(`\n${body}`);
-    }
-}
 
 
 /***/ }),
@@ -1496,7 +1607,7 @@ const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_
 
 /***/ }),
 
-/***/ 6763:
+/***/ 691:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -1505,8 +1616,8 @@ __nccwpck_require__.d(__webpack_exports__, {
   C: () => (/* binding */ pollCluster)
 });
 
-;// CONCATENATED MODULE: external "node:timers/promises"
-const promises_namespaceObject = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:timers/promises");
+// EXTERNAL MODULE: external "node:timers/promises"
+var promises_ = __nccwpck_require__(8500);
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
 // EXTERNAL MODULE: ./src/policy/identity.ts
@@ -3434,7 +3545,7 @@ async function pollCluster(inputs, network, onPoll) {
         onPoll?.(verdict, willRetry);
         if (!willRetry)
             return verdict;
-        await (0,promises_namespaceObject.setTimeout)(POLL_INTERVAL_MS);
+        await (0,promises_.setTimeout)(POLL_INTERVAL_MS);
     }
 }
 async function probeCluster(inputs, network, history) {
@@ -3459,7 +3570,7 @@ async function confirmQueues(evaluation, inputs, network) {
         nodes = nodes.filter((_, index) => answers[index]?.every(({ state }) => state !== 'no-response'));
         if (names.length === 0 || nodes.length === 0 || performance.now() >= endsAt)
             return queues;
-        await (0,promises_namespaceObject.setTimeout)(LOOKUP_INTERVAL_MS);
+        await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
     }
 }
 
@@ -4472,14 +4583,20 @@ const MESSAGES = {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   U: () => (/* binding */ describeError),
-/* harmony export */   i: () => (/* binding */ HOW_TO_RERUN)
+/* harmony export */   Uc: () => (/* binding */ describeError),
+/* harmony export */   "if": () => (/* binding */ HOW_TO_RERUN),
+/* harmony export */   wS: () => (/* binding */ CANCELED)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 /* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2087);
 
 
 const HOW_TO_RERUN = 'After a fix, rerun this job. If you edited the workflow, start a new run instead, because a rerun uses the old file.';
+const CANCELED = {
+    tone: 'failure',
+    headline: 'Failed: the run was canceled',
+    advice: ['No poll had finished, so nothing is known about the nodes.'],
+};
 function describeError(error, { isCli }) {
     if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .InputError */ .dz)
         return {
@@ -4487,6 +4604,14 @@ function describeError(error, { isCli }) {
             headline: 'Failed: invalid input, so no node was probed',
             advice: error.errors.map((line) => (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(line)),
             closing: isCli ? 'Run `htfifo-gate --help` for usage.' : HOW_TO_RERUN,
+        };
+    if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .OutputError */ .u7)
+        return {
+            tone: 'failure',
+            headline: 'Failed: could not write the step outputs',
+            advice: [
+                `Writing to \`GITHUB_OUTPUT\` failed: ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(error.message, 300)}. If this job runs in a container, its user must be able to write the runner's files, so set \`--user\` in the container's \`options\` to the runner's UID.`,
+            ],
         };
     return {
         tone: 'failure',
@@ -4646,6 +4771,7 @@ const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section}
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
+  v: () => (/* binding */ describeCancellation),
   X: () => (/* binding */ describeVerdict)
 });
 
@@ -4718,7 +4844,7 @@ function describeVerdict(verdict, context, timeline) {
             failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),
         },
         advice: (0,advice_list/* advise */.T)(verdict, context),
-        closing: outcome === 'failed' && !context.isCli ? run/* HOW_TO_RERUN */.i : '',
+        closing: outcome === 'failed' && !context.isCli ? run/* HOW_TO_RERUN */["if"] : '',
         inputWarnings: warnings,
         timeline,
         footer: [
@@ -4726,6 +4852,14 @@ function describeVerdict(verdict, context, timeline) {
             ...(waitMs > 0 ? [`wait ${(0,numbers/* formatDuration */.a3)(waitMs)}`] : []),
             (0,cluster/* describeMembership */.wh)(verdict),
         ],
+    };
+}
+function describeCancellation(lastPoll, context, timeline) {
+    if (!lastPoll)
+        return { ...run/* CANCELED */.wS, inputWarnings: context.inputs.warnings };
+    return {
+        ...describeVerdict(lastPoll, context, timeline),
+        headline: `${run/* CANCELED */.wS.headline}. Last poll: ${(0,headline/* summarize */.e)(lastPoll, context.inputs.capability)}`,
     };
 }
 
@@ -4883,6 +5017,13 @@ module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:stream"
 /***/ ((module) => {
 
 module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:timers");
+
+/***/ }),
+
+/***/ 8500:
+/***/ ((module) => {
+
+module.exports = __WEBPACK_EXTERNAL_createRequire(import.meta.url)("node:timers/promises");
 
 /***/ }),
 

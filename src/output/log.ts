@@ -61,7 +61,7 @@ export class Log {
   /** On a terminal, keeps one line below all other output until it is replaced or cleared. */
   setStatusLine(markdown: string): void {
     // Some CI systems allocate a terminal, but their logs can't rewrite a line.
-    if (!this.#isTerminal || process.env.CI) return
+    if (!this.#isTerminal || process.env.CI || !(markdown || this.#statusLine)) return
     // A line that wraps can't be erased.
     this.#statusLine = toLogLine(toPlainText(markdown)).slice(0, (this.#stream.columns || 80) - 1)
     this.#stream.write(CLEAR_LINE + this.#statusLine)

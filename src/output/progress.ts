@@ -17,8 +17,10 @@ const MAX_TIMELINE_ENTRIES = 100
 /** Follows a run that has to wait. A run that ends with its first poll logs nothing here. */
 export interface Progress {
   onPoll(verdict: Verdict, willRetry: boolean): void
-  /** The most recent state changes, or undefined if there was only one poll. */
-  timeline(): Timeline | undefined
+  /** The last poll after which the run kept waiting. */
+  lastFailedPoll(): Verdict | undefined
+  /** Ends the progress log. Returns the most recent state changes, if the run had to wait. */
+  stop(): Timeline | undefined
 }
 
 /** Logs the advice once, each state change, a heartbeat, and on a terminal a live status line. */
@@ -30,6 +32,7 @@ export function trackProgress(context: Context, log: Log): Progress {
   const stamp = (text: string) => `[${formatSeconds(elapsedMs())}] ${text}`
 
   let states: States | undefined
+  let lastFailedPoll: Verdict | undefined
   let status = 'first poll in progress'
   let entries: string[] = []
   let entryCount = 0
@@ -45,10 +48,6 @@ export function trackProgress(context: Context, log: Log): Progress {
 
   function onPoll(verdict: Verdict, willRetry: boolean) {
     status = summarize(verdict, capability)
-    if (ticker && !willRetry) {
-      clearInterval(ticker)
-      log.setStatusLine('')
-    }
     if (!states && !willRetry) return
     if (!states) {
       log.write(`Waiting up to ${formatDuration(waitMs)}: ${status}`)
@@ -61,16 +60,22 @@ export function trackProgress(context: Context, log: Log): Progress {
     entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES)
     entryCount += changes.length
     states = current
-    if (willRetry) tick()
-    else log.write('')
+    if (!willRetry) return
+    lastFailedPoll = verdict
+    tick()
   }
 
-  function timeline(): Timeline | undefined {
+  function stop(): Timeline | undefined {
+    clearInterval(ticker)
+    log.setStatusLine('')
+    if (!states) return undefined
+    log.write('')
+
     const omittedCount = entryCount - entries.length
     const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : []
-    return states && { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] }
+    return { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] }
   }
-  return { onPoll, timeline }
+  return { onPoll, lastFailedPoll: () => lastFailedPoll, stop }
 }
 
 /** The name and state of each node by URL, and of the cluster while its membership check fails. */

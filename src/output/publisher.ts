@@ -1,12 +1,14 @@
 import { appendFileSync } from 'node:fs'
 import * as core from '@actions/core'
-import { InputError, type Invocation, type RequestTrace } from '../model.ts'
+import { InputError, type Invocation, OutputError, type RequestTrace } from '../model.ts'
 import { describeRequest } from '../report/messages/debug.ts'
 import { describeError } from '../report/messages/run.ts'
 import type { Report } from '../report/report.ts'
 import { toLogLine, toNumberedList, toPlainText } from '../report/text/markdown.ts'
 import { renderSummary } from './job-summary.ts'
+import { toJsonDocument } from './json.ts'
 import { Log } from './log.ts'
+import type { Result } from './result.ts'
 
 /** Everything a run writes: the log, annotations, step outputs and the job summary. */
 export class Publisher {
@@ -20,6 +22,12 @@ export class Publisher {
     this.log = new Log(invocation.isJson ? process.stderr : process.stdout, {
       keepBackticks: !invocation.isCli,
     })
+    // A reader may close its pipe early, as `head` does. That must not change the result.
+    process.stderr.on('error', () => undefined)
+    process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+      if (code !== 'EPIPE' && code !== 'ECONNRESET')
+        process.stderr.write(`Could not write to stdout: ${message}\n`)
+    })
   }
 
   /** Workflow commands go to stdout, and only GitHub's runner understands them. */
@@ -31,9 +39,13 @@ export class Publisher {
   setOutput(name: string, value: string | boolean): void {
     const file = process.env.GITHUB_OUTPUT
     if (!file) return
-    // The toolkit doesn't create the file, and calls one that it may not access "missing".
-    appendFileSync(file, '')
-    core.setOutput(name, value)
+    try {
+      // The toolkit doesn't create the file, and calls one that it may not access "missing".
+      appendFileSync(file, '')
+      core.setOutput(name, value)
+    } catch (error) {
+      throw new OutputError((error as Error).message)
+    }
   }
 
   /** Masks an action's input. Never in the CLI: outside GitHub, the command would print the secret. */
@@ -58,26 +70,41 @@ export class Publisher {
     }
   }
 
-  /** Shows a report in the log, an annotation and the job summary. With `--json`, only in the summary. */
-  publish(report: Report, log = this.#invocation.isJson ? undefined : this.log): void {
+  /** Writes a result everywhere. If this throws, neither the summary nor an output claims a pass. */
+  publish(result: Result, log = this.#invocation.isJson ? undefined : this.log): void {
+    const { report, outputs = {}, successOutput, toJson = () => toJsonDocument(report) } = result
+    const summary = renderSummary(report, new Date())
+    for (const [name, value] of Object.entries(outputs)) this.setOutput(name, value)
     if (log) this.#writeLog(report, log)
+    if (this.#invocation.isJson) process.stdout.write(`${toJson()}\n`)
+    if (successOutput) this.setOutput(successOutput, true)
+    this.#writeSummary(summary)
+  }
+
+  /** Publishes an error that ended the run, and the stack trace of a crash. The CLI uses stderr. */
+  publishError(error: unknown): void {
+    this.log.setStatusLine('')
+    const log = this.#invocation.isCli ? new Log(process.stderr) : this.log
+    const isExpected = error instanceof InputError || error instanceof OutputError
+    if (error instanceof Error && !isExpected) log.writeVerbatim(`${error.stack}`)
+    this.publish({ report: describeError(error, this.#invocation) }, log)
+  }
+
+  /** Resolves once the output has left the process. Exiting earlier would cut a pipe at 64 KiB. */
+  async flush(): Promise<void> {
+    for (const stream of [process.stdout, process.stderr])
+      await new Promise((resolve) => stream.write('', resolve))
+  }
+
+  /** Never throws, because the log has the same result. */
+  #writeSummary(summary: string): void {
     // core.summary.write() is async, so a crash would lose the summary.
     const file = process.env.GITHUB_STEP_SUMMARY
     try {
-      if (file) appendFileSync(file, renderSummary(report, new Date()))
+      if (file) appendFileSync(file, summary)
     } catch (error) {
       this.log.writeVerbatim(`Could not write the job summary: ${error}`)
     }
-  }
-
-  /** Shows invalid inputs, or a crash with its stack trace. The CLI uses stderr. */
-  publishError(error: unknown): Report {
-    const log = this.#invocation.isCli ? new Log(process.stderr) : this.log
-    if (error instanceof Error && !(error instanceof InputError))
-      log.writeVerbatim(`${error.stack}`)
-    const report = describeError(error, this.#invocation)
-    this.publish(report, log)
-    return report
   }
 
   #writeLog({ tone, headline, note, warning, table, advice, closing }: Report, log: Log): void {

@@ -2,9 +2,9 @@ import type { Context, Verdict } from '../model.ts'
 import { advise } from './advice-list.ts'
 import { sortFailing } from './advice-order.ts'
 import { describeMembership, describeScope } from './messages/cluster.ts'
-import { writeHeadline } from './messages/headline.ts'
+import { summarize, writeHeadline } from './messages/headline.ts'
 import { warnAboutQueues } from './messages/queues.ts'
-import { HOW_TO_RERUN } from './messages/run.ts'
+import { CANCELED, HOW_TO_RERUN } from './messages/run.ts'
 import { toRow } from './node-table.ts'
 import type { Report, Timeline, Tone } from './report.ts'
 import { formatDuration } from './text/numbers.ts'
@@ -38,5 +38,18 @@ export function describeVerdict(verdict: Verdict, context: Context, timeline?: T
       ...(waitMs > 0 ? [`wait ${formatDuration(waitMs)}`] : []),
       describeMembership(verdict),
     ],
+  }
+}
+
+/** Builds the report of a canceled run, from its last finished poll if there was one. */
+export function describeCancellation(
+  lastPoll: Verdict | undefined,
+  context: Context,
+  timeline?: Timeline,
+): Report {
+  if (!lastPoll) return { ...CANCELED, inputWarnings: context.inputs.warnings }
+  return {
+    ...describeVerdict(lastPoll, context, timeline),
+    headline: `${CANCELED.headline}. Last poll: ${summarize(lastPoll, context.inputs.capability)}`,
   }
 }

@@ -10,6 +10,7 @@ import { parse } from 'yaml'
 export interface Run {
   /** Null if a signal ended it. */
   exitCode: number | null
+  signal: NodeJS.Signals | null
   log: string
   outputs: Record<string, string>
   summary: string
@@ -39,7 +40,7 @@ export async function runAction(
     env: { ...Object.fromEntries(variables), ...files, ...env },
   })
   onSpawn?.(child)
-  const [log, errors, [exitCode]] = await Promise.all([
+  const [log, errors, [exitCode, signal]] = await Promise.all([
     text(child.stdout),
     text(child.stderr),
     once(child, 'close'),
@@ -48,6 +49,7 @@ export async function runAction(
   const pairs = outputs.matchAll(/^(\S+)<<(\S+)\n(.*?)\n\2$/gms)
   return {
     exitCode,
+    signal,
     log: log + errors,
     outputs: Object.fromEntries([...pairs].map(([, name, , value]) => [name, value])),
     summary: await readFile(files.GITHUB_STEP_SUMMARY, 'utf8'),

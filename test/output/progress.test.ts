@@ -16,7 +16,7 @@ function follow(polls, intervalMs) {
     if (index > 0) vi.advanceTimersByTime(intervalMs)
     progress.onPoll(verdictOf(nodes), index < polls.length - 1)
   }
-  const timeline = progress.timeline()
+  const timeline = progress.stop()
   vi.advanceTimersByTime(120_000)
   return { log: stream.text, timeline }
 }

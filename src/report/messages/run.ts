@@ -1,4 +1,4 @@
-import { InputError, type Invocation, VERSION } from '../../model.ts'
+import { InputError, type Invocation, OutputError, VERSION } from '../../model.ts'
 import type { Report } from '../report.ts'
 import { code } from '../text/markdown.ts'
 
@@ -6,7 +6,14 @@ import { code } from '../text/markdown.ts'
 export const HOW_TO_RERUN =
   'After a fix, rerun this job. If you edited the workflow, start a new run instead, because a rerun uses the old file.'
 
-/** Builds the report of invalid inputs or of a crash. */
+/** The report of a run that was canceled before it had anything to show. */
+export const CANCELED: Report = {
+  tone: 'failure',
+  headline: 'Failed: the run was canceled',
+  advice: ['No poll had finished, so nothing is known about the nodes.'],
+}
+
+/** Builds the report of an error that ended the run. */
 export function describeError(error: unknown, { isCli }: Invocation): Report {
   if (error instanceof InputError)
     return {
@@ -14,6 +21,14 @@ export function describeError(error: unknown, { isCli }: Invocation): Report {
       headline: 'Failed: invalid input, so no node was probed',
       advice: error.errors.map((line) => code(line)),
       closing: isCli ? 'Run `htfifo-gate --help` for usage.' : HOW_TO_RERUN,
+    }
+  if (error instanceof OutputError)
+    return {
+      tone: 'failure',
+      headline: 'Failed: could not write the step outputs',
+      advice: [
+        `Writing to \`GITHUB_OUTPUT\` failed: ${code(error.message, 300)}. If this job runs in a container, its user must be able to write the runner's files, so set \`--user\` in the container's \`options\` to the runner's UID.`,
+      ],
     }
   return {
     tone: 'failure',
