@@ -32,6 +32,7 @@ export async function pollCluster(
   configureDns(inputs.peers.length, inputs.timeoutMs)
   const endsAt = performance.now() + inputs.waitMs
   let history = NO_HISTORY
+  let isFinalPoll = false
   for (;;) {
     const probed = await probeCluster(inputs, network, history)
     const evaluation = evaluate(probed, inputs.raft.mode)
@@ -41,10 +42,13 @@ export async function pollCluster(
       : []
     const verdict = decide(evaluation, queues)
 
-    const willRetry = isWorthRetrying(verdict) && performance.now() < endsAt
+    const leftMs = endsAt - performance.now()
+    const willRetry = isWorthRetrying(verdict) && leftMs > 0 && !isFinalPoll
     onPoll?.(verdict, willRetry)
     if (!willRetry) return verdict
-    await sleep(POLL_INTERVAL_MS)
+    // The final poll starts when `wait` ends. Timers can fire early, so the clock can't tell later.
+    isFinalPoll = leftMs <= POLL_INTERVAL_MS
+    await sleep(Math.min(leftMs, POLL_INTERVAL_MS))
   }
 }
 

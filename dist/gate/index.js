@@ -3533,6 +3533,7 @@ async function pollCluster(inputs, network, onPoll) {
     (0,dns/* configureDns */._j)(inputs.peers.length, inputs.timeoutMs);
     const endsAt = performance.now() + inputs.waitMs;
     let history = NO_HISTORY;
+    let isFinalPoll = false;
     for (;;) {
         const probed = await probeCluster(inputs, network, history);
         const evaluation = evaluate(probed, inputs.raft.mode);
@@ -3541,11 +3542,13 @@ async function pollCluster(inputs, network, onPoll) {
             ? await confirmQueues(evaluation, inputs, network)
             : [];
         const verdict = decide(evaluation, queues);
-        const willRetry = isWorthRetrying(verdict) && performance.now() < endsAt;
+        const leftMs = endsAt - performance.now();
+        const willRetry = isWorthRetrying(verdict) && leftMs > 0 && !isFinalPoll;
         onPoll?.(verdict, willRetry);
         if (!willRetry)
             return verdict;
-        await (0,promises_.setTimeout)(POLL_INTERVAL_MS);
+        isFinalPoll = leftMs <= POLL_INTERVAL_MS;
+        await (0,promises_.setTimeout)(Math.min(leftMs, POLL_INTERVAL_MS));
     }
 }
 async function probeCluster(inputs, network, history) {

@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { startCluster } from '../fakes/cluster.ts'
 import { poll, statusesOf } from '../helpers/poll.ts'
 
@@ -17,13 +17,6 @@ async function pollTwice(cluster, change) {
   ).rejects.toBe(done)
   return verdicts
 }
-
-test.concurrent('polls are at least a second apart', async () => {
-  const { inputs } = await startCluster(['old'])
-  const onPoll = vi.fn()
-  await poll({ ...inputs, wait: '900ms' }, { onPoll })
-  expect(onPoll.mock.calls.length).toBeLessThanOrEqual(2)
-})
 
 test.concurrent('results of different polls never add up to a pass', async () => {
   const cluster = await startCluster(['ready', 'down'])
