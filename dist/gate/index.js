@@ -559,7 +559,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_action_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4371);
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(5722);
 /* harmony import */ var _inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5443);
-/* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(806);
+/* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(918);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6262);
 /* harmony import */ var _output_result_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1636);
 /* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(691);
@@ -982,7 +982,7 @@ function expectMatch(text, pattern, expected) {
 
 /***/ }),
 
-/***/ 806:
+/***/ 918:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -1032,6 +1032,23 @@ function describeRequest(request) {
 
 // EXTERNAL MODULE: ./src/report/messages/run.ts
 var messages_run = __nccwpck_require__(6526);
+;// CONCATENATED MODULE: ./src/output/annotation.ts
+
+
+
+const MAX_LENGTH = 4_096;
+function annotate({ tone, headline }, body, { isCli }) {
+    const text = (0,text_markdown/* toPlainText */.bo)(body, { keepBackticks: !isCli }).split('\n').map(text_markdown/* toLogLine */.gD).join('\n');
+    const fits = text.length <= MAX_LENGTH;
+    const write = tone === 'failure' ? core/* error */.z3 : core/* warning */.$e;
+    write(fits ? text : truncate(text), { title: (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(headline)) });
+    return fits;
+}
+function truncate(text) {
+    const ending = `\n\n${messages_run/* TRUNCATION_NOTICE */.lX}`;
+    return text.slice(0, MAX_LENGTH - ending.length).replace(/\n.*$/, '') + ending;
+}
+
 // EXTERNAL MODULE: ./src/report/text/numbers.ts
 var numbers = __nccwpck_require__(7450);
 ;// CONCATENATED MODULE: ./src/output/job-summary.ts
@@ -1148,6 +1165,7 @@ class Log {
 
 
 
+
 class Publisher {
     log;
     #invocation;
@@ -1235,7 +1253,8 @@ class Publisher {
             this.log.writeVerbatim(`Could not write the job summary: ${error}`);
         }
     }
-    #writeLog({ tone, headline, note, warning, table, advice, closing }, log) {
+    #writeLog(report, log) {
+        const { tone, headline, note, warning, table, advice, closing } = report;
         if (table && !table.isLogged) {
             log.writeTable(table);
             log.write('');
@@ -1246,15 +1265,8 @@ class Publisher {
         const body = [warning, (0,text_markdown/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
         if (!body)
             return;
-        if (this.#canUseCommands) {
-            const annotate = tone === 'failure' ? core/* error */.z3 : core/* warning */.$e;
-            const message = (0,text_markdown/* toPlainText */.bo)(body, { keepBackticks: !this.#invocation.isCli })
-                .split('\n')
-                .map(text_markdown/* toLogLine */.gD)
-                .join('\n');
-            annotate(message, { title: (0,text_markdown/* toLogLine */.gD)((0,text_markdown/* toPlainText */.bo)(headline)) });
-        }
-        else
+        const isAnnotationComplete = this.#canUseCommands && annotate(report, body, this.#invocation);
+        if (!isAnnotationComplete)
             log.write(`\n${body}`);
     }
 }
@@ -4588,6 +4600,7 @@ const MESSAGES = {
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   Uc: () => (/* binding */ describeError),
 /* harmony export */   "if": () => (/* binding */ HOW_TO_RERUN),
+/* harmony export */   lX: () => (/* binding */ TRUNCATION_NOTICE),
 /* harmony export */   wS: () => (/* binding */ CANCELED)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
@@ -4595,6 +4608,7 @@ const MESSAGES = {
 
 
 const HOW_TO_RERUN = 'After a fix, rerun this job. If you edited the workflow, start a new run instead, because a rerun uses the old file.';
+const TRUNCATION_NOTICE = 'This is only the start. The log and the job summary have the rest.';
 const CANCELED = {
     tone: 'failure',
     headline: 'Failed: the run was canceled',

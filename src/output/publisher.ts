@@ -4,7 +4,8 @@ import { InputError, type Invocation, OutputError, type RequestTrace } from '../
 import { describeRequest } from '../report/messages/debug.ts'
 import { describeError } from '../report/messages/run.ts'
 import type { Report } from '../report/report.ts'
-import { toLogLine, toNumberedList, toPlainText } from '../report/text/markdown.ts'
+import { toLogLine, toNumberedList } from '../report/text/markdown.ts'
+import { annotate } from './annotation.ts'
 import { renderSummary } from './job-summary.ts'
 import { toJsonDocument } from './json.ts'
 import { Log } from './log.ts'
@@ -107,7 +108,8 @@ export class Publisher {
     }
   }
 
-  #writeLog({ tone, headline, note, warning, table, advice, closing }: Report, log: Log): void {
+  #writeLog(report: Report, log: Log): void {
+    const { tone, headline, note, warning, table, advice, closing } = report
     if (table && !table.isLogged) {
       log.writeTable(table)
       log.write('')
@@ -117,13 +119,7 @@ export class Publisher {
 
     const body = [warning, toNumberedList(advice), closing].filter(Boolean).join('\n\n')
     if (!body) return
-    if (this.#canUseCommands) {
-      const annotate = tone === 'failure' ? core.error : core.warning
-      const message = toPlainText(body, { keepBackticks: !this.#invocation.isCli })
-        .split('\n')
-        .map(toLogLine)
-        .join('\n')
-      annotate(message, { title: toLogLine(toPlainText(headline)) })
-    } else log.write(`\n${body}`)
+    const isAnnotationComplete = this.#canUseCommands && annotate(report, body, this.#invocation)
+    if (!isAnnotationComplete) log.write(`\n${body}`)
   }
 }

@@ -6,6 +6,10 @@ import { code } from '../text/markdown.ts'
 export const HOW_TO_RERUN =
   'After a fix, rerun this job. If you edited the workflow, start a new run instead, because a rerun uses the old file.'
 
+/** Ends an annotation that is too long. */
+export const TRUNCATION_NOTICE =
+  'This is only the start. The log and the job summary have the rest.'
+
 /** The report of a run that was canceled before it had anything to show. */
 export const CANCELED: Report = {
   tone: 'failure',
