@@ -28247,7 +28247,6 @@ var deadline = __nccwpck_require__(4304);
 // EXTERNAL MODULE: ./src/probe/http.ts
 var http = __nccwpck_require__(7440);
 ;// CONCATENATED MODULE: ./src/probe/http-status.ts
-const isGatewayError = (statusCode) => [502, 503, 504].includes(statusCode);
 const isServerError = (statusCode) => statusCode >= 500;
 function classifyStatus(response) {
     const { statusCode, location, body } = response;
@@ -28256,7 +28255,7 @@ function classifyStatus(response) {
 }
 function codeOf({ statusCode, location = '', body, mayBeFromProxy, }) {
     if (mayBeFromProxy)
-        return isGatewayError(statusCode) ? 'proxy-upstream-error' : 'proxy-error';
+        return isServerError(statusCode) ? 'proxy-upstream-error' : 'proxy-error';
     if (/^https:.*\/sqs_health$/.test(location))
         return 'https-redirect';
     if (location || statusCode === 401 || statusCode === 403)

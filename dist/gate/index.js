@@ -1952,7 +1952,7 @@ function parseHealth({ response, failure }, capability) {
     if (!response)
         return failed(failure.timeoutMs ? 'timeout' : 'unreachable', failure);
     if (response.statusCode !== 200)
-        return failed('http-error', (0,http_status/* classifyStatus */.xo)(response));
+        return failed('http-error', (0,http_status/* classifyStatus */.x)(response));
     const body = `${response.body}`.trim();
     const lacksCapability = {
         code: capability === 'htfifo' ? 'too-old' : 'missing-capability',
@@ -3517,13 +3517,13 @@ function parseLookup({ response, failure }) {
     if (message === 'queue does not exist')
         return { state: 'missing' };
     const error = {
-        ...(0,http_status/* classifyStatus */.xo)(response),
+        ...(0,http_status/* classifyStatus */.x)(response),
         ...(typeof message === 'string' && { body: message }),
     };
     if (statusCode === 403 && typeof type === 'string' && AUTH_ERROR.test(type))
         return { state: 'unauthorized', failure: error };
     return {
-        state: (0,http_status/* isServerError */.GQ)(statusCode) ? 'unavailable' : 'unexpected-response',
+        state: (0,http_status/* isServerError */.G)(statusCode) ? 'unavailable' : 'unexpected-response',
         failure: error,
     };
 }
@@ -3706,11 +3706,9 @@ function classifyError(error) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   GQ: () => (/* binding */ isServerError),
-/* harmony export */   xO: () => (/* binding */ isGatewayError),
-/* harmony export */   xo: () => (/* binding */ classifyStatus)
+/* harmony export */   G: () => (/* binding */ isServerError),
+/* harmony export */   x: () => (/* binding */ classifyStatus)
 /* harmony export */ });
-const isGatewayError = (statusCode) => [502, 503, 504].includes(statusCode);
 const isServerError = (statusCode) => statusCode >= 500;
 function classifyStatus(response) {
     const { statusCode, location, body } = response;
@@ -3719,7 +3717,7 @@ function classifyStatus(response) {
 }
 function codeOf({ statusCode, location = '', body, mayBeFromProxy, }) {
     if (mayBeFromProxy)
-        return isGatewayError(statusCode) ? 'proxy-upstream-error' : 'proxy-error';
+        return isServerError(statusCode) ? 'proxy-upstream-error' : 'proxy-error';
     if (/^https:.*\/sqs_health$/.test(location))
         return 'https-redirect';
     if (location || statusCode === 401 || statusCode === 403)
@@ -3992,7 +3990,7 @@ function classifyProxyError(error, { signal, timeoutMs }) {
     if (failure.code === 'bad-certificate')
         return failure;
     const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.error ?? '')?.[1]);
-    const isUpstream = failure.code === 'reset' || (0,http_status/* isGatewayError */.xO)(statusCode);
+    const isUpstream = failure.code === 'reset' || (0,http_status/* isServerError */.G)(statusCode);
     return {
         ...failure,
         code: isUpstream ? 'proxy-upstream-error' : 'proxy-error',

@@ -2,9 +2,6 @@ import type { NodeFailureCode } from '../failure-kinds.ts'
 import type { Failure } from '../model.ts'
 import type { HttpResponse } from './http.ts'
 
-/** The statuses with which a proxy reports that it could not reach the node. */
-export const isGatewayError = (statusCode: number): boolean => [502, 503, 504].includes(statusCode)
-
 /** Whether a status means that a server failed, rather than rejected the request. */
 export const isServerError = (statusCode: number): boolean => statusCode >= 500
 
@@ -21,7 +18,7 @@ function codeOf({
   body,
   mayBeFromProxy,
 }: HttpResponse): NodeFailureCode {
-  if (mayBeFromProxy) return isGatewayError(statusCode) ? 'proxy-upstream-error' : 'proxy-error'
+  if (mayBeFromProxy) return isServerError(statusCode) ? 'proxy-upstream-error' : 'proxy-error'
   if (/^https:.*\/sqs_health$/.test(location)) return 'https-redirect'
   // Any other redirect usually leads to a login page.
   if (location || statusCode === 401 || statusCode === 403) return 'login-required'

@@ -3,7 +3,7 @@ import type { Failure } from '../model.ts'
 import type { Deadline } from './deadline.ts'
 import { classifyError, ProbeError } from './errors.ts'
 import { type Connection, type HttpRequest, readBody } from './http.ts'
-import { isGatewayError } from './http-status.ts'
+import { isServerError } from './http-status.ts'
 
 /** Connects to a node through the runner's proxy. */
 export function connectThroughProxy(
@@ -52,7 +52,7 @@ function classifyProxyError(error: unknown, { signal, timeoutMs }: Deadline): Fa
 
   // undici reports the status of a failed CONNECT only in its message.
   const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.error ?? '')?.[1])
-  const isUpstream = failure.code === 'reset' || isGatewayError(statusCode)
+  const isUpstream = failure.code === 'reset' || isServerError(statusCode)
   return {
     ...failure,
     code: isUpstream ? 'proxy-upstream-error' : 'proxy-error',

@@ -65,7 +65,7 @@ test.each([
   [502, '', 'proxy-upstream-error'],
   [503, '', 'proxy-upstream-error'],
   [504, '', 'proxy-upstream-error'],
-  [500, '', 'proxy-error'],
+  [500, '', 'proxy-upstream-error'],
   [403, '', 'proxy-error'],
   [200, 'Please log in', 'invalid-body'],
 ])("HTTP %i %s through the runner's proxy is %s", (statusCode, text, code) => {

@@ -73,8 +73,10 @@ const rejectConnect = (status) => (_, socket) => socket.end(`HTTP/1.1 ${status} 
 
 test.each([
   ['http://0.0.0.0:2', 502, 'passed-with-warning'],
+  ['http://0.0.0.0:2', 500, 'passed-with-warning'],
   ['http://0.0.0.0:2', 403, 'failed'],
   ['https://0.0.0.0:2', 503, 'passed-with-warning'],
+  ['https://0.0.0.0:2', 500, 'passed-with-warning'],
   ['https://0.0.0.0:2', 403, 'failed'],
 ])(
   'with `queues`, a proxy that passes one node through and answers %s with %i: %s',
