@@ -212,6 +212,8 @@ export interface Queue {
   node?: ClusterNode
   /** Why the node gave no definite answer. */
   failure?: Failure
+  /** Set if it is `unauthorized` because the runner's and the node's clocks differ. */
+  isClockSkewed?: boolean
 }
 
 /** A queue that already exists with two or more partitions. */

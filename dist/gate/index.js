@@ -1583,6 +1583,7 @@ const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAd
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   B5: () => (/* binding */ isThrottled),
 /* harmony export */   O$: () => (/* binding */ mergeAnswers),
 /* harmony export */   S2: () => (/* binding */ findRetryable),
 /* harmony export */   ue: () => (/* binding */ hasMajority)
@@ -1615,6 +1616,7 @@ function findRetryable(queues, evaluation) {
 }
 const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) || node.membership.members.length > 0).length >
     nodes.length / 2;
+const isThrottled = ({ failure }) => failure?.statusCode === 429;
 
 
 /***/ }),
@@ -3503,6 +3505,7 @@ const createLookupRequest = (node, name) => ({
     },
     body: JSON.stringify({ QueueUrl: new URL(name, node.url), AttributeNames: ['PartitionCount'] }),
 });
+const MISSING_ERROR = /NonExistentQueue|QueueDoesNotExist/;
 const AUTH_ERROR = /MissingAuthenticationToken|InvalidClientTokenId|SignatureDoesNotMatch|IncompleteSignature|RequestTimeTooSkewed/;
 function parseLookup({ response, failure }) {
     if (!response)
@@ -3514,14 +3517,15 @@ function parseLookup({ response, failure }) {
         const isNumeric = typeof count === 'string' || typeof count === 'number';
         return { state: isNumeric && Number(count) >= 2 ? 'partitioned' : 'not-partitioned' };
     }
-    if (message === 'queue does not exist')
+    const errorType = typeof type === 'string' ? type : '';
+    if (MISSING_ERROR.test(errorType) || message === 'queue does not exist')
         return { state: 'missing' };
     const error = {
         ...(0,http_status/* classifyStatus */.x)(response),
         ...(typeof message === 'string' && { body: message }),
     };
-    if (statusCode === 403 && typeof type === 'string' && AUTH_ERROR.test(type))
-        return { state: 'unauthorized', failure: error };
+    if (statusCode === 403 && AUTH_ERROR.test(errorType))
+        return { state: 'unauthorized', failure: error, isClockSkewed: /TooSkewed/.test(errorType) };
     return {
         state: (0,http_status/* isServerError */.G)(statusCode) ? 'unavailable' : 'unexpected-response',
         failure: error,
@@ -4044,7 +4048,7 @@ function findProxy(url) {
 /* harmony import */ var _messages_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7737);
 /* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
 /* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7462);
-/* harmony import */ var _messages_queues_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2599);
+/* harmony import */ var _messages_queues_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8785);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(8472);
 /* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(7450);
@@ -4517,21 +4521,68 @@ const nowDown = (earlier) => ({
 
 /***/ }),
 
-/***/ 2599:
+/***/ 8785:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   J: () => (/* binding */ warnAboutQueues),
-/* harmony export */   a: () => (/* binding */ explainQueues)
-/* harmony export */ });
-/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2996);
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(3767);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2087);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8600);
-/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(9879);
-/* harmony import */ var _node_remediations_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7462);
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  a: () => (/* binding */ explainQueues),
+  J: () => (/* binding */ warnAboutQueues)
+});
+
+// EXTERNAL MODULE: ./src/report/group-by.ts
+var group_by = __nccwpck_require__(3767);
+// EXTERNAL MODULE: ./src/report/text/english.ts
+var english = __nccwpck_require__(2888);
+// EXTERNAL MODULE: ./src/report/text/markdown.ts
+var markdown = __nccwpck_require__(2087);
+// EXTERNAL MODULE: ./src/report/text/names.ts
+var names = __nccwpck_require__(8472);
+// EXTERNAL MODULE: ./src/report/text/references.ts
+var references = __nccwpck_require__(8600);
+// EXTERNAL MODULE: ./src/policy/queues.ts
+var queues = __nccwpck_require__(2996);
+// EXTERNAL MODULE: ./src/report/messages/node-remediations.ts
+var node_remediations = __nccwpck_require__(7462);
+;// CONCATENATED MODULE: ./src/report/messages/lookup-remediations.ts
+
+
+
+const checkClocks = (context) => `Check the clocks of ${(0,references/* runner */.lj)(context)} and the nodes: elastickv rejects a signature if they differ by over 15 minutes.`;
+const PRESERVE_HEADERS = 'A reverse proxy must preserve the Authorization header and the Host header, including its port (in nginx, `$http_host`).';
+function adviseOnLookup(queue, evaluation, context) {
+    const { state, failure } = queue;
+    if (state === 'not-queried')
+        return 'No node is ready, so none was queried.';
+    if (state === 'unauthorized')
+        return queue.isClockSkewed ? checkClocks(context) : checkCredentials(context);
+    if ((0,queues/* isThrottled */.B5)(queue))
+        return 'A proxy is probably limiting the request rate. Try again in a minute, or raise its limit.';
+    if (state === 'unexpected-response')
+        return `That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,references/* input */.hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`;
+    if (!(0,queues/* hasMajority */.ue)(evaluation))
+        return 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
+    if (state === 'no-response')
+        return `Try again in a minute. If the cluster is slow, set ${(0,node_remediations/* suggestTimeout */.QD)(context)}.`;
+    if (failure?.body?.includes('leader address not found'))
+        return `Without \`--raftSqsMap\`, only the leader can answer, and it didn't. Check that the leader serves SQS and is in ${(0,references/* input */.hF)(context, 'peers')}, then try again.`;
+    return failure?.body?.includes('leader')
+        ? `A leader election may still be under way. Try again in a minute, or set ${(0,references/* input */.hF)(context, 'wait', '5m')}.`
+        : 'Read the log of that node, and of any reverse proxy in front of it.';
+}
+function checkCredentials(context) {
+    const names = context.isCli
+        ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
+        : 'the inputs `access-key-id` and `secret-access-key`';
+    if (context.inputs.credentials)
+        return `elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,references/* input */.hF)(context, 'region')} with its \`--sqsRegion\`. ${PRESERVE_HEADERS}`;
+    return `elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`${context.isCli ? '' : ', stored in two secrets'}.`;
+}
+
+// EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
+var node_descriptions = __nccwpck_require__(9879);
+;// CONCATENATED MODULE: ./src/report/messages/queues.ts
 
 
 
@@ -4539,55 +4590,33 @@ const nowDown = (earlier) => ({
 
 
 
-
-const warnAboutQueues = ({ queues }, context) => `The release can proceed because everything in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`;
+const warnAboutQueues = ({ queues }, context) => `The release can proceed because everything in ${(0,references/* input */.hF)(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`;
 function explainQueues(verdict, context) {
-    const rule = `The gate tolerates a node that is down only if everything in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} already exists as a partitioned queue.`;
-    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
+    const option = (0,references/* input */.hF)(context, 'queues');
+    const rule = `The gate tolerates a node that is down only if everything in ${option} already exists as a partitioned queue.`;
+    return [...(0,group_by/* groupBy */.$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
+        const names = nameQueues(queues);
+        const isOne = queues.length === 1;
         if (state === 'partitioned')
             return [];
-        const [{ node, failure }] = queues;
-        return MESSAGES[state]({
-            context,
-            rule,
-            queues: nameQueues(queues),
-            isOne: queues.length === 1,
-            opening: `**Could not confirm that ${nameQueues(queues)} ${queues.length === 1 ? 'exists' : 'exist'}.** ${rule}${node && failure ? ` The lookup on ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${describeLookupFailure(failure)}.` : ''}`,
-            body: failure?.body ?? '',
-            hasMajority: (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(verdict),
-        });
+        if (state === 'missing')
+            return `**${names} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${option}.`;
+        if (state === 'not-partitioned')
+            return `**${names} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${option}.`;
+        return `**Could not confirm that ${names} ${isOne ? 'exists' : 'exist'}.** ${rule} ${explainLookup(queues[0], verdict, context)}`;
     });
 }
-function describeLookupFailure(failure) {
-    const { statusCode, body = '' } = failure;
-    return statusCode ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .untrusted */ .bp)(`HTTP ${statusCode} ${body}`) : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_7__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFailure */ .Ic)(failure));
+function explainLookup(queue, verdict, context) {
+    const { node, failure } = queue;
+    const step = adviseOnLookup(queue, verdict, context);
+    if (!node || !failure)
+        return step;
+    const reason = failure.statusCode
+        ? (0,markdown/* untrusted */.bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
+        : (0,english/* lowerFirst */.oZ)((0,node_descriptions/* describeFailure */.Ic)(failure));
+    return `The lookup on ${(0,names/* nameNode */.et)(node)} failed: ${reason}. ${step}`;
 }
-const nameQueues = (queues) => (0,_text_english_js__WEBPACK_IMPORTED_MODULE_7__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .code */ .aY)(name)));
-const QUORUM_LOST = 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
-const MESSAGES = {
-    missing: ({ context, queues, isOne, rule }) => `**${queues} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
-    'not-partitioned': ({ context, queues, isOne, rule }) => `**${queues} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')}.`,
-    unauthorized: ({ context, opening }) => {
-        const names = context.isCli
-            ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
-            : 'the inputs `access-key-id` and `secret-access-key`';
-        return context.inputs.credentials
-            ? `${opening} elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. A reverse proxy must preserve the Host and Authorization headers.`
-            : `${opening} elastickv requires authentication. Store a key from its \`--sqsCredentialsFile\` in two secrets, and pass them as ${names}.`;
-    },
-    unavailable: ({ context, opening, body, hasMajority }) => {
-        if (!hasMajority)
-            return `${opening} ${QUORUM_LOST}`;
-        if (body.includes('leader address not found'))
-            return `${opening} Without \`--raftSqsMap\`, only the leader can answer, and it didn't. Check that the leader serves SQS and is in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}, then try again.`;
-        return body.includes('leader')
-            ? `${opening} A leader election may still be under way. Try again in a minute, or set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'wait', '5m')}.`
-            : `${opening} Read the log of that node, and of any reverse proxy in front of it.`;
-    },
-    'unexpected-response': ({ context, opening }) => `${opening} That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`,
-    'no-response': ({ context, opening, hasMajority }) => `${opening} ${hasMajority ? `Try again in a minute. If the cluster is slow, set ${(0,_node_remediations_js__WEBPACK_IMPORTED_MODULE_2__/* .suggestTimeout */ .QD)(context)}.` : QUORUM_LOST}`,
-    'not-queried': ({ opening }) => `${opening} No node is ready, so none was queried.`,
-};
+const nameQueues = (queues) => (0,english/* joinItems */.Vp)(queues.map(({ name }) => (0,markdown/* code */.aY)(name)));
 
 
 /***/ }),
@@ -4756,7 +4785,8 @@ const formatCount = (count) => count.toLocaleString('en-US');
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   hF: () => (/* binding */ input),
-/* harmony export */   l7: () => (/* binding */ runbook)
+/* harmony export */   l7: () => (/* binding */ runbook),
+/* harmony export */   lj: () => (/* binding */ runner)
 /* harmony export */ });
 /* unused harmony export RUNBOOK_SECTIONS */
 /* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2087);
@@ -4767,6 +4797,7 @@ function input({ isCli }, name, value) {
     const label = isCli ? `--${name}` : name;
     return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(value ? `${label}${isCli ? '' : ':'} ${value}` : label);
 }
+const runner = ({ isCli }) => (isCli ? 'this machine' : 'this runner');
 const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
     'a-node-is-too-old',
     'a-node-is-down',
@@ -4798,8 +4829,8 @@ var advice_order = __nccwpck_require__(4269);
 var cluster = __nccwpck_require__(7737);
 // EXTERNAL MODULE: ./src/report/messages/headline.ts
 var headline = __nccwpck_require__(9819);
-// EXTERNAL MODULE: ./src/report/messages/queues.ts
-var queues = __nccwpck_require__(2599);
+// EXTERNAL MODULE: ./src/report/messages/queues.ts + 1 modules
+var queues = __nccwpck_require__(8785);
 // EXTERNAL MODULE: ./src/report/messages/run.ts
 var run = __nccwpck_require__(6526);
 // EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts

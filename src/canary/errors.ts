@@ -3,27 +3,36 @@ import type { ClusterNode } from '../model.ts'
 import { classifyError } from '../probe/errors.ts'
 import type { Failure, FailureCode } from './model.ts'
 
-/** Matched against "Call: elastickv's message". The first match wins. */
+/** Matched against "Call: elastickv's message (its error type)". The first match wins. */
 const PATTERNS: [RegExp, FailureCode][] = [
   [/no raft leader|leader proxy/, 'no-leader'],
   [/leader address not found/, 'leader-not-mapped'],
   [/every cluster peer/, 'peer-not-ready'],
   [/every requested partition/, 'queue-not-mapped'],
   [/data plane/, 'too-old'],
+  [/RequestTimeTooSkewed/, 'clock-skew'],
   [/access key|request signature|Authorization header/, 'unauthorized'],
   [/region does not match/, 'wrong-region'],
-  [/queue does not exist|queue already exists|receipt handle/, 'queue-changed'],
+  [
+    /NonExistentQueue|QueueDoesNotExist|queue does not exist|queue already exists|receipt handle/,
+    'queue-changed',
+  ],
   [/^ReceiveMessage: .*internal error/, 'receive-error'],
 ]
 
 /** Maps elastickv's error message for a call to a failure code. */
-export const classifyMessage = (call: string, message: string): FailureCode =>
-  PATTERNS.find(([pattern]) => pattern.test(`${call}: ${message}`))?.[1] ?? 'other'
+export const classifyMessage = (call: string, message: string, type = ''): FailureCode =>
+  PATTERNS.find(([pattern]) => pattern.test(`${call}: ${message} (${type})`))?.[1] ?? 'other'
 
 /** Maps an error from the SDK to a failure. */
 export function classifyCallError(error: unknown, call: string, node: ClusterNode): Failure {
   if (error instanceof SQSServiceException)
-    return { code: classifyMessage(call, error.message), node, call, evidence: error.message }
+    return {
+      code: classifyMessage(call, error.message, error.name),
+      node,
+      call,
+      evidence: error.message,
+    }
   // With a status, something else answered, such as a load balancer. Without one, the connection failed.
   const status = (error as { $metadata?: { httpStatusCode?: number } }).$metadata?.httpStatusCode
   const evidence = status ? `HTTP ${status}` : `${classifyError(error).error}`

@@ -1,4 +1,5 @@
 import type { Context } from '../model.ts'
+import { checkClocks, PRESERVE_HEADERS } from '../report/messages/lookup-remediations.ts'
 import { adviseUpgrade, FLAG_CHANGE, suggestTimeout } from '../report/messages/node-remediations.ts'
 import { code } from '../report/text/markdown.ts'
 import { nameNode } from '../report/text/names.ts'
@@ -51,10 +52,11 @@ export const REMEDIATIONS: Record<FailureCode, (context: CanaryContext) => strin
     `The leader is too old, even though it advertises the capability. ${adviseUpgrade(context)}`,
   unauthorized: ({ inputs }) =>
     inputs.credentials
-      ? 'elastickv rejected the credentials. Compare `access-key-id` and `secret-access-key` with its `--sqsCredentialsFile`. A reverse proxy must preserve the Host and Authorization headers.'
+      ? `elastickv rejected the credentials. Compare \`access-key-id\` and \`secret-access-key\` with its \`--sqsCredentialsFile\`. ${PRESERVE_HEADERS}`
       : 'Credentials are required. Store a key from the `--sqsCredentialsFile` of the nodes in two secrets, and pass them as `access-key-id` and `secret-access-key`.',
   'wrong-region': () =>
     'Set the `region` input to the value of the `--sqsRegion` flag on the nodes.',
+  'clock-skew': checkClocks,
   'queue-changed': () =>
     'Another canary may have used the queue at the same time. Add `concurrency: htfifo-canary` to the job so that runs take turns. If no other canary was running, check whether `peers` mixes two clusters.',
   'receive-error': checkPartitionMap,

@@ -15,6 +15,7 @@ export type FailureCode =
   | 'too-old'
   | 'unauthorized'
   | 'wrong-region'
+  | 'clock-skew'
   | 'queue-changed'
   | 'receive-error'
   | 'wrong-messages'

@@ -34,3 +34,6 @@ export function findRetryable(queues: Queue[], evaluation: Evaluation): string[]
 export const hasMajority = ({ nodes }: Evaluation): boolean =>
   nodes.filter((node) => isReady(node) || node.membership.members.length > 0).length >
   nodes.length / 2
+
+/** Whether a proxy rate-limited the lookup, which says nothing about its configuration. */
+export const isThrottled = ({ failure }: Queue): boolean => failure?.statusCode === 429

@@ -61,6 +61,9 @@ const createLookupRequest = (node: ClusterNode, name: string): HttpRequest => ({
   body: JSON.stringify({ QueueUrl: new URL(name, node.url), AttributeNames: ['PartitionCount'] }),
 })
 
+/** The error's legacy and current names. */
+const MISSING_ERROR = /NonExistentQueue|QueueDoesNotExist/
+
 /** elastickv's authentication errors. A 403 without one of them comes from a proxy. */
 const AUTH_ERROR =
   /MissingAuthenticationToken|InvalidClientTokenId|SignatureDoesNotMatch|IncompleteSignature|RequestTimeTooSkewed/
@@ -76,14 +79,16 @@ export function parseLookup({ response, failure }: Exchange): Omit<Queue, 'name'
     const isNumeric = typeof count === 'string' || typeof count === 'number'
     return { state: isNumeric && Number(count) >= 2 ? 'partitioned' : 'not-partitioned' }
   }
-  if (message === 'queue does not exist') return { state: 'missing' }
+  const errorType = typeof type === 'string' ? type : ''
+  if (MISSING_ERROR.test(errorType) || message === 'queue does not exist')
+    return { state: 'missing' }
 
   const error = {
     ...classifyStatus(response),
     ...(typeof message === 'string' && { body: message }),
   }
-  if (statusCode === 403 && typeof type === 'string' && AUTH_ERROR.test(type))
-    return { state: 'unauthorized', failure: error }
+  if (statusCode === 403 && AUTH_ERROR.test(errorType))
+    return { state: 'unauthorized', failure: error, isClockSkewed: /TooSkewed/.test(errorType) }
   return {
     state: isServerError(statusCode) ? 'unavailable' : 'unexpected-response',
     failure: error,

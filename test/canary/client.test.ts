@@ -81,3 +81,9 @@ test.each(['/', '/kv01/'])('a call to the path %s is signed for the path /', asy
   )
   expect(await connect().listQueues()).toMatchObject({ QueueUrls: [path] })
 })
+
+test('an error is recognized by its type, whatever its message', async () => {
+  const body = JSON.stringify({ __type: 'RequestTimeTooSkewed', message: 'too large' })
+  const connect = await serve((_, response) => response.writeHead(403).end(body))
+  await expect(connect().listQueues()).rejects.toMatchObject({ failure: { code: 'clock-skew' } })
+})

@@ -24,7 +24,14 @@ const ERRORS = [
   ['unauthorized', 'ListQueues', 'unknown access key'],
   ['unauthorized', 'ListQueues', 'request signature does not match'],
   ['wrong-region', 'ListQueues', 'credential scope region does not match server region'],
+  [
+    'clock-skew',
+    'ListQueues',
+    "The difference between the request time and the server's time is too large",
+    'RequestTimeTooSkewed',
+  ],
   ['queue-changed', 'SendMessage', 'queue does not exist'],
+  ['queue-changed', 'SendMessage', 'no such queue', 'QueueDoesNotExist'],
   ['queue-changed', 'CreateQueue', 'queue already exists with different attributes'],
   ['queue-changed', 'DeleteMessage', 'receipt handle does not belong to this queue'],
   ['receive-error', 'ReceiveMessage', 'internal error'],
@@ -40,8 +47,8 @@ const DETECTED = [
   ['canceled'],
 ]
 
-test.each(ERRORS)('%s: %s returns "%s"', (code, call, message) => {
-  expect(classifyMessage(call, message)).toBe(code)
+test.each(ERRORS)('%s: %s returns "%s"', (code, call, message, type) => {
+  expect(classifyMessage(call, message, type)).toBe(code)
 })
 
 test('every message, on one page', async () => {

@@ -1,4 +1,6 @@
 import { expect, test, vi } from 'vitest'
+import { advise } from '../../src/report/advice-list.ts'
+import { contextOf } from '../builders/inputs.ts'
 import { NO_LEADER, startLookupCluster } from '../fakes/lookup-cluster.ts'
 import { verifySignature } from '../fakes/sigv4.ts'
 import { poll } from '../helpers/poll.ts'
@@ -153,4 +155,17 @@ test('the signature is valid behind a path-stripping reverse proxy', async () =>
     serve(Object.assign(request, { url: request.url.replace('/kv/', '/') }), ...rest)
   cluster.peers = cluster.peers.replace(/[\d.]+/g, `http://$&:${cluster.port}/kv`)
   expect(await release(cluster, 'orders.fifo', KEY)).toContain('passed-with-warning')
+})
+
+test.each([
+  [[403, { __type: 'RequestTimeTooSkewed', message: 'too large' }], /clocks/, /key|credentials/],
+  [[429, 'slow down'], /HTTP 429/, /POST/],
+  [[403, { __type: 'SignatureDoesNotMatch' }], /Host header, including its port/, /clock/],
+])('the advice on a lookup that gets %j names the true reason', async (response, right, wrong) => {
+  const cluster = await startLookupCluster(ONE_DOWN)
+  cluster.intercept = () => response
+  const verdict = await poll({ ...cluster.inputs, ...KEY, queues: 'orders.fifo' })
+  const advice = advise(verdict, contextOf(KEY)).at(-1)
+  expect(advice).toMatch(right)
+  expect(advice).not.toMatch(wrong)
 })

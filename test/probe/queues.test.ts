@@ -8,6 +8,9 @@ test.each([
   [200, '{"Attributes":{"PartitionCount":{"toString":1}}}', 'not-partitioned'],
   [200, '{"Attributes":{}}', 'not-partitioned'],
   [400, '{"message":"queue does not exist"}', 'missing'],
+  [400, '{"__type":"AWS.SimpleQueueService.NonExistentQueue","message":"gone"}', 'missing'],
+  [400, '{"__type":"com.amazonaws.sqs#QueueDoesNotExist"}', 'missing'],
+  [429, 'slow down', 'unexpected-response'],
   [
     403,
     '{"__type":"MissingAuthenticationToken","message":"missing Authorization header"}',

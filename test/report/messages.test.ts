@@ -56,6 +56,7 @@ const LOOKUPS = [
   ['unavailable', 'HTTP 503 leader address not found'],
   ['unavailable', 'HTTP 502 Bad Gateway'],
   ['unexpected-response', 'HTTP 403 <html>Forbidden</html>'],
+  ['unexpected-response', 'HTTP 429 Too Many Requests'],
   ['no-response'],
 ]
 

@@ -8,6 +8,9 @@ export function input({ isCli }: Context, name: string, value?: string): string 
   return code(value ? `${label}${isCli ? '' : ':'} ${value}` : label)
 }
 
+/** Names the machine that the gate runs on. */
+export const runner = ({ isCli }: Context): string => (isCli ? 'this machine' : 'this runner')
+
 /** The runbook's sections. Released versions link to them, so never rename one. */
 export const RUNBOOK_SECTIONS = [
   'a-node-is-too-old',
