@@ -1,27 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import {
-  type Evaluation,
-  type Inputs,
-  isReady,
-  MAX_WAVES,
-  type Observation,
-  type Queue,
-  type Verdict,
-} from './model.ts'
+import { type Inputs, MAX_WAVES, type Observation, type Verdict } from './model.ts'
 import { planNextWave } from './policy/discovery.ts'
 import { type History, NO_HISTORY, recall, remember } from './policy/history.ts'
-import { findRetryable, mergeAnswers } from './policy/queues.ts'
 import { decide, evaluate, hasOnlyOutages, isWorthRetrying } from './policy/verdict.ts'
 import { configureDns } from './probe/dns.ts'
 import type { Network } from './probe/http.ts'
 import { probeNode } from './probe/node.ts'
-import { lookUpQueues } from './probe/queues.ts'
+import { confirmQueues } from './queue-check.ts'
 
 const POLL_INTERVAL_MS = 1_000
-
-/** A leader election takes about 3 s, during which every queue lookup fails. */
-const ELECTION_GRACE_MS = 5_000
-const LOOKUP_INTERVAL_MS = 250
 
 /** Polls the cluster until the gate passes or `wait` runs out, and returns the last poll's verdict. */
 export async function pollCluster(
@@ -66,28 +53,4 @@ async function probeCluster(
     wave = planNextWave(probed, inputs)
   }
   return probed
-}
-
-/** Looks up `queues` on every ready node, because without `--raftSqsMap` only the leader answers. */
-async function confirmQueues(
-  evaluation: Evaluation,
-  inputs: Inputs,
-  network: Network,
-): Promise<Queue[]> {
-  const endsAt = performance.now() + ELECTION_GRACE_MS
-  let queues = inputs.queues.map((name): Queue => ({ name, state: 'not-queried' }))
-  let names = inputs.queues
-  let nodes = evaluation.nodes.filter(isReady)
-  for (;;) {
-    const answers = await Promise.all(
-      nodes.map((node) => lookUpQueues(node, names, inputs, network)),
-    )
-    queues = mergeAnswers([...queues, ...answers.flat()])
-    names = findRetryable(queues, evaluation)
-    nodes = nodes.filter((_, index) =>
-      answers[index]?.every(({ state }) => state !== 'no-response'),
-    )
-    if (names.length === 0 || nodes.length === 0 || performance.now() >= endsAt) return queues
-    await sleep(LOOKUP_INTERVAL_MS)
-  }
 }

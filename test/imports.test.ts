@@ -14,7 +14,8 @@ const ALLOWED: Record<string, string[]> = {
   probe: ['packages'],
   report: ['policy'], // No packages, and so no I/O.
   output: ['report', 'packages'],
-  'poll.ts': ['policy', 'probe', 'packages'],
+  'queue-check.ts': ['policy', 'probe', 'packages'],
+  'poll.ts': ['queue-check.ts', 'policy', 'probe', 'packages'],
   'lifecycle.ts': ['report', 'output', 'packages'],
   'gate.ts': ['lifecycle.ts', 'inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],
   canary: ['lifecycle.ts', 'inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],

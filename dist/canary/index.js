@@ -26773,7 +26773,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2921);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(3878);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6618);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
 /* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(922);
@@ -27908,6 +27908,7 @@ const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAd
 /* harmony export */   B5: () => (/* binding */ isThrottled),
 /* harmony export */   O$: () => (/* binding */ mergeAnswers),
 /* harmony export */   S2: () => (/* binding */ findRetryable),
+/* harmony export */   dg: () => (/* binding */ isTransient),
 /* harmony export */   ue: () => (/* binding */ hasMajority)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
@@ -27933,9 +27934,18 @@ function mergeAnswers(answers) {
 }
 function findRetryable(queues, evaluation) {
     const unconfirmed = queues.filter(({ state }) => state !== 'partitioned');
-    const canRecover = unconfirmed.every(({ state }) => state === 'unavailable') && hasMajority(evaluation);
-    return canRecover ? unconfirmed.map(({ name }) => name) : [];
+    const isFinal = unconfirmed.some(({ state }) => FINAL_STATES.includes(state));
+    return !isFinal && hasMajority(evaluation) ? unconfirmed.map(({ name }) => name) : [];
 }
+const FINAL_STATES = ['missing', 'not-partitioned', 'unauthorized'];
+const isTransient = ({ failure }) => failure !== undefined && TRANSIENT_CODES.includes(failure.code);
+const TRANSIENT_CODES = [
+    'server-error',
+    'response-timeout',
+    'connect-failed',
+    'reset',
+    'proxy-upstream-error',
+];
 const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) || node.membership.members.length > 0).length >
     nodes.length / 2;
 const isThrottled = ({ failure }) => failure?.statusCode === 429;
@@ -27943,7 +27953,7 @@ const isThrottled = ({ failure }) => failure?.statusCode === 429;
 
 /***/ }),
 
-/***/ 3878:
+/***/ 6618:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -28068,8 +28078,6 @@ function remember(history, probed, required) {
 const keysOf = (node) => [node.url.href, (0,identity/* endpointOf */.X5)(node)];
 const reportsNotReady = ({ health, earlierNotReady }) => (0,failure_kinds/* kindOf */.I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
 
-// EXTERNAL MODULE: ./src/policy/queues.ts
-var policy_queues = __nccwpck_require__(2996);
 ;// CONCATENATED MODULE: ./src/policy/agreement.ts
 
 
@@ -29788,6 +29796,8 @@ function probeNode(node, inputs, network) {
     });
 }
 
+// EXTERNAL MODULE: ./src/policy/queues.ts
+var policy_queues = __nccwpck_require__(2996);
 // EXTERNAL MODULE: ./node_modules/aws4/aws4.js
 var aws4 = __nccwpck_require__(8832);
 var aws4_default = /*#__PURE__*/__nccwpck_require__.n(aws4);
@@ -29871,6 +29881,33 @@ function parseLookup({ response, failure }) {
     };
 }
 
+;// CONCATENATED MODULE: ./src/queue-check.ts
+
+
+
+
+const ELECTION_GRACE_MS = 5_000;
+const LOOKUP_INTERVAL_MS = 250;
+async function confirmQueues(evaluation, inputs, network) {
+    const endsAt = performance.now() + ELECTION_GRACE_MS;
+    let queues = inputs.queues.map(toUnchecked);
+    let names = inputs.queues;
+    let nodes = evaluation.nodes.filter(model/* isReady */.i_);
+    for (;;) {
+        const answers = await Promise.all(nodes.map((node) => lookUpQueues(node, names, inputs, network)));
+        queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers.flat()]);
+        const retryable = (0,policy_queues/* findRetryable */.S2)(queues, evaluation);
+        nodes = nodes.filter((_, index) => answers[index]?.some(policy_queues/* isTransient */.dg));
+        if (retryable.length === 0 || nodes.length === 0 || performance.now() >= endsAt)
+            return queues;
+        const hasProgressed = retryable.length < names.length;
+        if (!hasProgressed)
+            await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
+        names = retryable;
+    }
+}
+const toUnchecked = (name) => ({ name, state: 'not-queried' });
+
 ;// CONCATENATED MODULE: ./src/poll.ts
 
 
@@ -29880,10 +29917,7 @@ function parseLookup({ response, failure }) {
 
 
 
-
 const POLL_INTERVAL_MS = 1_000;
-const ELECTION_GRACE_MS = 5_000;
-const LOOKUP_INTERVAL_MS = 250;
 async function pollCluster(inputs, network, onPoll) {
     (0,dns/* configureDns */._j)(inputs.peers.length, inputs.timeoutMs);
     const endsAt = performance.now() + inputs.waitMs;
@@ -29915,21 +29949,6 @@ async function probeCluster(inputs, network, history) {
         wave = planNextWave(probed, inputs);
     }
     return probed;
-}
-async function confirmQueues(evaluation, inputs, network) {
-    const endsAt = performance.now() + ELECTION_GRACE_MS;
-    let queues = inputs.queues.map((name) => ({ name, state: 'not-queried' }));
-    let names = inputs.queues;
-    let nodes = evaluation.nodes.filter(model/* isReady */.i_);
-    for (;;) {
-        const answers = await Promise.all(nodes.map((node) => lookUpQueues(node, names, inputs, network)));
-        queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers.flat()]);
-        names = (0,policy_queues/* findRetryable */.S2)(queues, evaluation);
-        nodes = nodes.filter((_, index) => answers[index]?.every(({ state }) => state !== 'no-response'));
-        if (names.length === 0 || nodes.length === 0 || performance.now() >= endsAt)
-            return queues;
-        await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
-    }
 }
 
 

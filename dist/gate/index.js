@@ -562,7 +562,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(918);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6262);
 /* harmony import */ var _output_result_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1636);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(691);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7651);
 /* harmony import */ var _probe_transport_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(1970);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(4937);
 
@@ -1586,6 +1586,7 @@ const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAd
 /* harmony export */   B5: () => (/* binding */ isThrottled),
 /* harmony export */   O$: () => (/* binding */ mergeAnswers),
 /* harmony export */   S2: () => (/* binding */ findRetryable),
+/* harmony export */   dg: () => (/* binding */ isTransient),
 /* harmony export */   ue: () => (/* binding */ hasMajority)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
@@ -1611,9 +1612,18 @@ function mergeAnswers(answers) {
 }
 function findRetryable(queues, evaluation) {
     const unconfirmed = queues.filter(({ state }) => state !== 'partitioned');
-    const canRecover = unconfirmed.every(({ state }) => state === 'unavailable') && hasMajority(evaluation);
-    return canRecover ? unconfirmed.map(({ name }) => name) : [];
+    const isFinal = unconfirmed.some(({ state }) => FINAL_STATES.includes(state));
+    return !isFinal && hasMajority(evaluation) ? unconfirmed.map(({ name }) => name) : [];
 }
+const FINAL_STATES = ['missing', 'not-partitioned', 'unauthorized'];
+const isTransient = ({ failure }) => failure !== undefined && TRANSIENT_CODES.includes(failure.code);
+const TRANSIENT_CODES = [
+    'server-error',
+    'response-timeout',
+    'connect-failed',
+    'reset',
+    'proxy-upstream-error',
+];
 const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) || node.membership.members.length > 0).length >
     nodes.length / 2;
 const isThrottled = ({ failure }) => failure?.statusCode === 429;
@@ -1621,7 +1631,7 @@ const isThrottled = ({ failure }) => failure?.statusCode === 429;
 
 /***/ }),
 
-/***/ 691:
+/***/ 7651:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -1746,8 +1756,6 @@ function remember(history, probed, required) {
 const keysOf = (node) => [node.url.href, (0,identity/* endpointOf */.X5)(node)];
 const reportsNotReady = ({ health, earlierNotReady }) => (0,failure_kinds/* kindOf */.I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
 
-// EXTERNAL MODULE: ./src/policy/queues.ts
-var policy_queues = __nccwpck_require__(2996);
 ;// CONCATENATED MODULE: ./src/policy/agreement.ts
 
 
@@ -3449,6 +3457,8 @@ function probeNode(node, inputs, network) {
     });
 }
 
+// EXTERNAL MODULE: ./src/policy/queues.ts
+var policy_queues = __nccwpck_require__(2996);
 // EXTERNAL MODULE: ./node_modules/aws4/aws4.js
 var aws4 = __nccwpck_require__(8832);
 var aws4_default = /*#__PURE__*/__nccwpck_require__.n(aws4);
@@ -3532,6 +3542,33 @@ function parseLookup({ response, failure }) {
     };
 }
 
+;// CONCATENATED MODULE: ./src/queue-check.ts
+
+
+
+
+const ELECTION_GRACE_MS = 5_000;
+const LOOKUP_INTERVAL_MS = 250;
+async function confirmQueues(evaluation, inputs, network) {
+    const endsAt = performance.now() + ELECTION_GRACE_MS;
+    let queues = inputs.queues.map(toUnchecked);
+    let names = inputs.queues;
+    let nodes = evaluation.nodes.filter(model/* isReady */.i_);
+    for (;;) {
+        const answers = await Promise.all(nodes.map((node) => lookUpQueues(node, names, inputs, network)));
+        queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers.flat()]);
+        const retryable = (0,policy_queues/* findRetryable */.S2)(queues, evaluation);
+        nodes = nodes.filter((_, index) => answers[index]?.some(policy_queues/* isTransient */.dg));
+        if (retryable.length === 0 || nodes.length === 0 || performance.now() >= endsAt)
+            return queues;
+        const hasProgressed = retryable.length < names.length;
+        if (!hasProgressed)
+            await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
+        names = retryable;
+    }
+}
+const toUnchecked = (name) => ({ name, state: 'not-queried' });
+
 ;// CONCATENATED MODULE: ./src/poll.ts
 
 
@@ -3541,10 +3578,7 @@ function parseLookup({ response, failure }) {
 
 
 
-
 const POLL_INTERVAL_MS = 1_000;
-const ELECTION_GRACE_MS = 5_000;
-const LOOKUP_INTERVAL_MS = 250;
 async function pollCluster(inputs, network, onPoll) {
     (0,dns/* configureDns */._j)(inputs.peers.length, inputs.timeoutMs);
     const endsAt = performance.now() + inputs.waitMs;
@@ -3576,21 +3610,6 @@ async function probeCluster(inputs, network, history) {
         wave = planNextWave(probed, inputs);
     }
     return probed;
-}
-async function confirmQueues(evaluation, inputs, network) {
-    const endsAt = performance.now() + ELECTION_GRACE_MS;
-    let queues = inputs.queues.map((name) => ({ name, state: 'not-queried' }));
-    let names = inputs.queues;
-    let nodes = evaluation.nodes.filter(model/* isReady */.i_);
-    for (;;) {
-        const answers = await Promise.all(nodes.map((node) => lookUpQueues(node, names, inputs, network)));
-        queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers.flat()]);
-        names = (0,policy_queues/* findRetryable */.S2)(queues, evaluation);
-        nodes = nodes.filter((_, index) => answers[index]?.every(({ state }) => state !== 'no-response'));
-        if (names.length === 0 || nodes.length === 0 || performance.now() >= endsAt)
-            return queues;
-        await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
-    }
 }
 
 

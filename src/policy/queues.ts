@@ -1,3 +1,4 @@
+import type { NodeFailureCode } from '../failure-kinds.ts'
 import { type Evaluation, isReady, type Queue, type QueueState } from '../model.ts'
 
 /** Lower wins. Nodes of one cluster agree, but `peers` may mix two, so `missing` outranks `partitioned`. */
@@ -22,13 +23,26 @@ export function mergeAnswers(answers: Queue[]): Queue[] {
   return [...best.values()]
 }
 
-/** Returns the queues to look up again, if a leader election is all that can be in the way. */
+/** Returns the queues to look up again: the unanswered ones, unless no answer could help the verdict. */
 export function findRetryable(queues: Queue[], evaluation: Evaluation): string[] {
   const unconfirmed = queues.filter(({ state }) => state !== 'partitioned')
-  const canRecover =
-    unconfirmed.every(({ state }) => state === 'unavailable') && hasMajority(evaluation)
-  return canRecover ? unconfirmed.map(({ name }) => name) : []
+  const isFinal = unconfirmed.some(({ state }) => FINAL_STATES.includes(state))
+  return !isFinal && hasMajority(evaluation) ? unconfirmed.map(({ name }) => name) : []
 }
+
+const FINAL_STATES: QueueState[] = ['missing', 'not-partitioned', 'unauthorized']
+
+/** Whether a lookup got a 5xx, a timeout or a reset, as when the leader has just died or frozen. */
+export const isTransient = ({ failure }: Queue): boolean =>
+  failure !== undefined && TRANSIENT_CODES.includes(failure.code)
+
+const TRANSIENT_CODES: NodeFailureCode[] = [
+  'server-error',
+  'response-timeout',
+  'connect-failed',
+  'reset',
+  'proxy-upstream-error',
+]
 
 /** Whether more than half of the nodes are up, which an election needs. */
 export const hasMajority = ({ nodes }: Evaluation): boolean =>

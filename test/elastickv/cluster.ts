@@ -22,7 +22,7 @@ export const formatMembers = (hosts, separator, port) =>
 
 export const BOOTSTRAP = { raftBootstrapMembers: formatMembers(VOTERS, '=', 50_051) }
 
-/** Starts three nodes until the test ends. Returns a function for each that kills it. */
+/** Starts three nodes until the test ends. Returns a function for each that kills or signals it. */
 export async function startRealCluster(
   flags = BOOTSTRAP,
   binaries = [ELASTICKV, ELASTICKV, ELASTICKV],
@@ -56,11 +56,11 @@ export async function startNode(binary, index, flags) {
   )
   const child = spawn(binary, args, { stdio: 'ignore' })
   const exited = once(child, 'exit')
-  const kill = async () => {
-    child.kill('SIGKILL')
-    await exited
+  const kill = async (signal = 'SIGKILL') => {
+    child.kill(signal)
+    if (signal === 'SIGKILL') await exited
   }
-  onTestFinished(kill)
+  onTestFinished(() => kill())
   await vi.waitFor(() => fetch(`http://${host}:9324/sqs_health`), POLLING)
   return kill
 }

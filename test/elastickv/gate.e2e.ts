@@ -75,40 +75,44 @@ describe.each([
   { hasMap: false, hasAuth: true },
 ])('--raftSqsMap: $hasMap, authentication: $hasAuth', ({ hasMap, hasAuth }) => {
   test.each([
-    ['a follower', 2],
-    ['the leader', 0],
-  ])('right after %s is killed, a hotfix passes and a new queue does not', async (_, victim) => {
-    const flags = {
-      ...BOOTSTRAP,
-      ...(!hasMap && { raftSqsMap: '' }),
-      ...(hasAuth && (await requireAuthentication())),
-    }
-    const kills = await startRealCluster(flags)
-    await makeLeader(0)
-    const credentials = {
-      accessKeyId: KEY['access-key-id'],
-      secretAccessKey: KEY['secret-access-key'],
-    }
-    const sqs = new SQS({ endpoint: `http://${HOSTS[0]}:9324`, region: 'us-east-1', credentials })
-    await sqs.createQueue({
-      QueueName: 'orders.fifo',
-      Attributes: { FifoQueue: 'true', PartitionCount: '4' },
-    })
-    const release = async (queues, key = hasAuth ? KEY : {}) => {
-      const { exitCode, log } = await runAction('.', { peers, queues, ...key })
-      return `exit code ${exitCode}\n${log}`
-    }
+    ['a follower', 'SIGKILL', 2],
+    ['the leader', 'SIGKILL', 0],
+    ['the leader', 'SIGSTOP', 0],
+  ])(
+    'right after %s gets %s, a hotfix passes and a new queue does not',
+    async (_, signal, victim) => {
+      const flags = {
+        ...BOOTSTRAP,
+        ...(!hasMap && { raftSqsMap: '' }),
+        ...(hasAuth && (await requireAuthentication())),
+      }
+      const kills = await startRealCluster(flags)
+      await makeLeader(0)
+      const credentials = {
+        accessKeyId: KEY['access-key-id'],
+        secretAccessKey: KEY['secret-access-key'],
+      }
+      const sqs = new SQS({ endpoint: `http://${HOSTS[0]}:9324`, region: 'us-east-1', credentials })
+      await sqs.createQueue({
+        QueueName: 'orders.fifo',
+        Attributes: { FifoQueue: 'true', PartitionCount: '4' },
+      })
+      const release = async (queues, key = hasAuth ? KEY : {}) => {
+        const { exitCode, log } = await runAction('.', { peers, queues, timeout: '1s', ...key })
+        return `exit code ${exitCode}\n${log}`
+      }
 
-    await kills[victim]()
-    expect(await release('orders.fifo')).toMatch(/^exit code 0/)
-    expect(await release('orders.fifo, new.fifo')).toMatch(
-      /^exit code 1.*`new.fifo` does not exist/s,
-    )
-    expect(await release('')).toMatch(/^exit code 1/)
-    if (!hasAuth) return
-    expect(await release('orders.fifo', {})).toMatch(/^exit code 1.*requires authentication/s)
-    expect(await release('orders.fifo', { ...KEY, 'secret-access-key': 'wrong' })).toMatch(
-      /^exit code 1.*signature does not match/s,
-    )
-  })
+      await kills[victim](signal)
+      expect(await release('orders.fifo')).toMatch(/^exit code 0/)
+      expect(await release('orders.fifo, new.fifo')).toMatch(
+        /^exit code 1.*`new.fifo` does not exist/s,
+      )
+      expect(await release('')).toMatch(/^exit code 1/)
+      if (!hasAuth) return
+      expect(await release('orders.fifo', {})).toMatch(/^exit code 1.*requires authentication/s)
+      expect(await release('orders.fifo', { ...KEY, 'secret-access-key': 'wrong' })).toMatch(
+        /^exit code 1.*signature does not match/s,
+      )
+    },
+  )
 })

@@ -27,7 +27,9 @@ test.each([
   [['unavailable'], 2, 2, []],
   [['unavailable'], 1, 2, []],
   [['missing', 'unavailable'], 2, 1, []],
+  [['not-partitioned', 'no-response'], 2, 1, []],
   [['unauthorized'], 2, 1, []],
+  [['no-response'], 2, 1, ['q0']],
 ])('for queues that are %j, with %i nodes up and %i down, retry %j', (states, up, down, names) => {
   const nodes = Array.from({ length: up + down }, (_, n) => listed(`kv${n}`, n < up ? {} : DOWN))
   const queues = states.map((state, n) => ({ name: `q${n}`, state }))

@@ -86,15 +86,35 @@ test('200 queues take four connections per node', async () => {
   expect(new Set(cluster.lookups.map(({ socket }) => socket)).size).toBe(8)
 })
 
-test('after a connection error, a node gets no more lookups, not even in a retry', async () => {
+test('a lookup that hangs, as behind a frozen leader, is retried', async () => {
+  const cluster = await startLookupCluster(ONE_DOWN)
+  let hangs = 2
+  cluster.intercept = () => (hangs-- > 0 ? new Promise(() => undefined) : undefined)
+  expect(await release(cluster, 'orders.fifo', { timeout: '1s' })).toContain('passed-with-warning')
+})
+
+test('200 queues are confirmed although the nodes reset every reused connection', async ({
+  onTestFinished,
+}) => {
+  // The retries must not run out of time on a busy machine.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
+  onTestFinished(() => clock.mockRestore())
+  const cluster = await startLookupCluster(ONE_DOWN)
+  const used = new Set()
+  cluster.intercept = (_, { socket }) =>
+    void (used.has(socket) ? socket.destroy() : used.add(socket))
+  expect(await release(cluster, addQueues(cluster, 200))).toContain('passed-with-warning')
+})
+
+test('a node that rejected the lookup is left out of the retry', async () => {
   const cluster = await startLookupCluster(ONE_DOWN)
   let rejections = 1
-  cluster.intercept = (node, request) => {
-    if (node === 'n2') request.socket.destroy()
-    else if (rejections-- > 0) return NO_LEADER
+  cluster.intercept = (node) => {
+    if (node === 'n2') return [403, 'Forbidden']
+    if (rejections-- > 0) return NO_LEADER
   }
-  expect(await release(cluster, addQueues(cluster, 20))).toContain('passed-with-warning')
-  expect(cluster.lookups.filter(({ node }) => node === 'n2')).toHaveLength(4)
+  expect(await release(cluster, 'orders.fifo')).toContain('passed-with-warning')
+  expect(cluster.lookups.map(({ node }) => node).sort()).toEqual(['n1', 'n1', 'n2'])
 })
 
 test('a mistyped port does not hide an old node that discovery can find', async () => {
