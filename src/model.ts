@@ -222,7 +222,7 @@ export type PartitionedQueue = Queue & { state: 'partitioned' }
 /** The gate's decision. Passing despite an outage takes at least one queue, and all must exist. */
 export type Verdict = Evaluation &
   (
-    | { outcome: 'passed'; queues: [] }
+    | { outcome: 'passed'; queues: Queue[] }
     | { outcome: 'passed-with-warning'; queues: [PartitionedQueue, ...PartitionedQueue[]] }
     | { outcome: 'failed'; queues: Queue[] }
   )

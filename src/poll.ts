@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Inputs, MAX_WAVES, type Observation, type Verdict } from './model.ts'
+import { type Inputs, MAX_WAVES, type Observation, type Queue, type Verdict } from './model.ts'
 import { planNextWave } from './policy/discovery.ts'
 import { type History, NO_HISTORY, recall, remember } from './policy/history.ts'
 import { decide, evaluate, hasOnlyOutages, isWorthRetrying } from './policy/verdict.ts'
 import { configureDns } from './probe/dns.ts'
 import type { Network } from './probe/http.ts'
 import { probeNode } from './probe/node.ts'
-import { confirmQueues } from './queue-check.ts'
+import { confirmQueues, previewQueues } from './queue-check.ts'
 
 const POLL_INTERVAL_MS = 1_000
 
@@ -18,24 +18,33 @@ export async function pollCluster(
 ): Promise<Verdict> {
   configureDns(inputs.peers.length, inputs.timeoutMs)
   const endsAt = performance.now() + inputs.waitMs
+  const timeLeftMs = () => Math.max(0, endsAt - performance.now())
   let history = NO_HISTORY
+  let queues: Queue[] = []
   let isFinalPoll = false
   for (;;) {
     const probed = await probeCluster(inputs, network, history)
     const evaluation = evaluate(probed, inputs.raft.mode)
     history = remember(history, probed, evaluation.nodes)
-    const queues = hasOnlyOutages(evaluation)
-      ? await confirmQueues(evaluation, inputs, network)
-      : []
-    const verdict = decide(evaluation, queues)
 
-    const leftMs = endsAt - performance.now()
-    const willRetry = isWorthRetrying(verdict) && leftMs > 0 && !isFinalPoll
+    const dependsOnQueues = hasOnlyOutages(evaluation)
+    if (dependsOnQueues) queues = await confirmQueues(evaluation, inputs, network)
+    const willRetry =
+      isWorthRetrying(decide(evaluation, queues)) && !isFinalPoll && timeLeftMs() > 0
+
+    // Otherwise, the queues are only shown, so they are looked up at the first chance and at the end.
+    const isFirstChance = queues.every(({ state }) => state === 'not-queried')
+    if (!dependsOnQueues && (isFirstChance || !willRetry)) {
+      const timeoutMs = willRetry ? Math.min(inputs.timeoutMs, timeLeftMs()) : inputs.timeoutMs
+      queues = await previewQueues(evaluation, queues, { ...inputs, timeoutMs }, network)
+    }
+
+    const verdict = decide(evaluation, queues)
     onPoll?.(verdict, willRetry)
     if (!willRetry) return verdict
     // The final poll starts when `wait` ends. Timers can fire early, so the clock can't tell later.
-    isFinalPoll = leftMs <= POLL_INTERVAL_MS
-    await sleep(Math.min(leftMs, POLL_INTERVAL_MS))
+    isFinalPoll = timeLeftMs() <= POLL_INTERVAL_MS
+    await sleep(Math.min(timeLeftMs(), POLL_INTERVAL_MS))
   }
 }
 

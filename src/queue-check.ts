@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Evaluation, type Inputs, isReady, type Queue } from './model.ts'
-import { findRetryable, isTransient, mergeAnswers } from './policy/queues.ts'
+import { findQueuesAtRisk, findRetryable, isTransient, mergeAnswers } from './policy/queues.ts'
+import { withDeadline } from './probe/deadline.ts'
 import type { Network } from './probe/http.ts'
 import { lookUpQueues } from './probe/queues.ts'
 
@@ -24,7 +25,7 @@ export async function confirmQueues(
     const answers = await Promise.all(
       nodes.map((node) => lookUpQueues(node, names, inputs, network)),
     )
-    queues = mergeAnswers([...queues, ...answers.flat()])
+    queues = mergeAnswers([...queues, ...answers.flat()], evaluation)
     const retryable = findRetryable(queues, evaluation)
     nodes = nodes.filter((_, index) => answers[index]?.some(isTransient))
     if (retryable.length === 0 || nodes.length === 0 || performance.now() >= endsAt) return queues
@@ -33,6 +34,24 @@ export async function confirmQueues(
     if (!hasProgressed) await sleep(LOOKUP_INTERVAL_MS)
     names = retryable
   }
+}
+
+/**
+ * Looks up `queues` only to show them: once, and within one `timeout` in total. A queue that an
+ * earlier lookup found at risk stays so.
+ */
+export async function previewQueues(
+  evaluation: Evaluation,
+  earlier: Queue[],
+  inputs: Inputs,
+  network: Network,
+): Promise<Queue[]> {
+  const nodes = evaluation.nodes.filter(isReady)
+  const answers = await withDeadline(inputs.timeoutMs, (deadline) =>
+    Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))),
+  )
+  const atRisk = findQueuesAtRisk(earlier, evaluation)
+  return mergeAnswers([...inputs.queues.map(toUnchecked), ...answers.flat(), ...atRisk], evaluation)
 }
 
 const toUnchecked = (name: string): Queue => ({ name, state: 'not-queried' })

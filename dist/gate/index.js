@@ -562,7 +562,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(918);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6262);
 /* harmony import */ var _output_result_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1636);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7651);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8687);
 /* harmony import */ var _probe_transport_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(1970);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(4937);
 
@@ -1059,14 +1059,14 @@ const ICONS = { success: '✅', warning: '⚠️', failure: '❌' };
 const MAX_OPEN_ROWS = 10;
 const MAX_FAILING_ROWS = 5;
 function renderSummary(report, date) {
-    const { tone, headline, note, warning, table, advice, closing, timeline } = report;
-    const { inputWarnings = [], footer = [] } = report;
+    const { tone, headline, table, advice, closing, timeline } = report;
+    const { notes = [], warnings = [], inputWarnings = [], footer = [] } = report;
     const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0;
     const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
     const blocks = [
         `## ${ICONS[tone]} ${headline}`,
-        note,
-        warning,
+        ...warnings.map((text) => (tone === 'warning' ? text : `${ICONS.warning} ${text}`)),
+        ...notes,
         ...inputWarnings.map((line) => `${ICONS.warning} ${(0,text_markdown/* code */.aY)(line)}`),
         table && (isLong ? renderFailingRows(table) : renderTable(table.rows)),
         advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
@@ -1254,15 +1254,15 @@ class Publisher {
         }
     }
     #writeLog(report, log) {
-        const { tone, headline, note, warning, table, advice, closing } = report;
+        const { tone, headline, notes = [], warnings = [], table, advice, closing } = report;
         if (table && !table.isLogged) {
             log.writeTable(table);
             log.write('');
         }
         log.write(headline, tone);
-        if (note)
+        for (const note of notes)
             log.write(note);
-        const body = [warning, (0,text_markdown/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
+        const body = [...warnings, (0,text_markdown/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
         if (!body)
             return;
         const isAnnotationComplete = this.#canUseCommands && annotate(report, body, this.#invocation);
@@ -1399,13 +1399,14 @@ function toReportOutput(verdict) {
     return JSON.stringify(nodes, (_key, value) => typeof value === 'string' ? value.replace(/[^\w.,:/=@+[\]-]+/g, ' ').trim() : value);
 }
 function toJsonDocument(report, verdict, inputs) {
+    const { headline, notes = [], warnings = [], advice } = report;
     const states = new Map(verdict?.queues.map(({ name, state }) => [name, state]));
     const document = {
         outcome: verdict?.outcome ?? 'failed',
-        message: (0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(report.headline),
+        message: (0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(headline),
         nodes: verdict ? listNodes(verdict) : [],
         queues: inputs?.queues.map((name) => ({ name, state: states.get(name) ?? 'not-queried' })) ?? [],
-        advice: [report.note, report.warning, ...report.advice].flatMap((text) => text ? (0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(text) : []),
+        advice: [...notes, ...warnings, ...advice].map((text) => (0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .toPlainText */ .bo)(text)),
     };
     return JSON.stringify(document, null, 2).replace(/#(?=#)|[^\n\P{C}]|[\u2028\u2029]/gu, (match) => match.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`));
 }
@@ -1560,6 +1561,110 @@ const toGateResult = (report, inputs, verdict) => ({
 
 /***/ }),
 
+/***/ 5184:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   E: () => (/* binding */ planNextWave),
+/* harmony export */   J: () => (/* binding */ checkLimits)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _members_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(885);
+
+
+function planNextWave(probed, inputs) {
+    const cluster = (0,_members_js__WEBPACK_IMPORTED_MODULE_1__/* .mergeMembers */ .q)(probed);
+    const hosts = findUnprobedHosts(probed, cluster);
+    if (exceedsNodeLimit(probed, cluster, hosts))
+        return [];
+    const port = inferSqsPort(inputs);
+    const probedUrls = new Set(probed.map(({ url }) => url.href));
+    return [...new Set([...hosts, ...findRefusingHosts(probed, cluster)])]
+        .map((host) => ({ name: '', url: new URL(`http://${host}:${port}`), isListed: false }))
+        .filter(({ url }) => !probedUrls.has(url.href));
+}
+function checkLimits(probed, required, cluster) {
+    const hosts = findUnprobedHosts(probed, cluster);
+    if (required.length > _model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm || exceedsNodeLimit(probed, cluster, hosts))
+        return { code: 'too-many-nodes' };
+    const members = cluster.members.filter(({ host }) => hosts.has(host));
+    return members.length > 0 ? { code: 'discovery-incomplete', members } : undefined;
+}
+function findUnprobedHosts(probed, { members }) {
+    const hosts = new Set(members
+        .map(({ host }) => host)
+        .filter((host) => URL.parse(`http://${host}`)?.hostname === host));
+    for (const node of probed)
+        if (!(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node))
+            hosts.delete(node.url.hostname);
+    return hosts;
+}
+function findRefusingHosts(probed, { members }) {
+    const memberHosts = new Set(members.map(({ host }) => host));
+    return probed
+        .filter(({ url, health }) => health.failure?.code === 'refused' && memberHosts.has(url.hostname))
+        .map(({ url }) => url.hostname);
+}
+function exceedsNodeLimit(probed, cluster, unprobed) {
+    const discoveredCount = probed.filter(({ isListed }) => !isListed).length + unprobed.size;
+    return (Math.max(cluster.hostsById.size, discoveredCount) > _model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm ||
+        probed.some(({ membership }) => membership.isOversized));
+}
+function inferSqsPort({ peers, defaultPort }) {
+    const ports = new Set(peers.map((node) => ((0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) ? defaultPort : Number(node.url.port || 80))));
+    const [port = defaultPort] = ports;
+    return ports.size === 1 ? port : defaultPort;
+}
+
+
+/***/ }),
+
+/***/ 2266:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   I9: () => (/* binding */ recall),
+/* harmony export */   IT: () => (/* binding */ reportsNotReady),
+/* harmony export */   Vo: () => (/* binding */ NO_HISTORY),
+/* harmony export */   kY: () => (/* binding */ remember)
+/* harmony export */ });
+/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(182);
+/* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5446);
+
+
+
+const NO_HISTORY = { memberLists: new Map(), notReady: new Map() };
+function recall({ memberLists, notReady }, result) {
+    const { members } = result.membership;
+    const candidates = (0,_model_js__WEBPACK_IMPORTED_MODULE_1__/* .isReady */ .i_)(result) ? [] : keysOf(result).map((key) => notReady.get(key));
+    return {
+        ...result,
+        latestMembers: members.length > 0 ? members : (memberLists.get(result.url.href) ?? []),
+        earlierNotReady: candidates.find(Boolean),
+    };
+}
+function remember(history, probed, required) {
+    const memberLists = new Map(history.memberLists);
+    for (const { url, latestMembers } of probed)
+        memberLists.set(url.href, latestMembers);
+    const notReady = new Map(history.notReady);
+    for (const key of probed.filter(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .isReady */ .i_).flatMap(keysOf))
+        notReady.delete(key);
+    for (const node of required) {
+        const { failure } = node.health;
+        if (failure && (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'not-ready')
+            for (const key of keysOf(node))
+                notReady.set(key, failure);
+    }
+    return { memberLists, notReady };
+}
+const keysOf = (node) => [node.url.href, (0,_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .endpointOf */ .X5)(node)];
+const reportsNotReady = ({ health, earlierNotReady }) => (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
+
+
+/***/ }),
+
 /***/ 5446:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
@@ -1579,74 +1684,14 @@ const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAd
 
 /***/ }),
 
-/***/ 2996:
+/***/ 885:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   B5: () => (/* binding */ isThrottled),
-/* harmony export */   O$: () => (/* binding */ mergeAnswers),
-/* harmony export */   S2: () => (/* binding */ findRetryable),
-/* harmony export */   dg: () => (/* binding */ isTransient),
-/* harmony export */   ue: () => (/* binding */ hasMajority)
+/* harmony export */   q: () => (/* binding */ mergeMembers),
+/* harmony export */   z: () => (/* binding */ findRaftIds)
 /* harmony export */ });
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-
-const PRECEDENCE = {
-    missing: 0,
-    'not-partitioned': 1,
-    partitioned: 2,
-    unauthorized: 3,
-    unavailable: 4,
-    'unexpected-response': 5,
-    'no-response': 6,
-    'not-queried': 7,
-};
-function mergeAnswers(answers) {
-    const best = new Map();
-    for (const answer of answers) {
-        const other = best.get(answer.name);
-        if (!other || PRECEDENCE[answer.state] < PRECEDENCE[other.state])
-            best.set(answer.name, answer);
-    }
-    return [...best.values()];
-}
-function findRetryable(queues, evaluation) {
-    const unconfirmed = queues.filter(({ state }) => state !== 'partitioned');
-    const isFinal = unconfirmed.some(({ state }) => FINAL_STATES.includes(state));
-    return !isFinal && hasMajority(evaluation) ? unconfirmed.map(({ name }) => name) : [];
-}
-const FINAL_STATES = ['missing', 'not-partitioned', 'unauthorized'];
-const isTransient = ({ failure }) => failure !== undefined && TRANSIENT_CODES.includes(failure.code);
-const TRANSIENT_CODES = [
-    'server-error',
-    'response-timeout',
-    'connect-failed',
-    'reset',
-    'proxy-upstream-error',
-];
-const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) || node.membership.members.length > 0).length >
-    nodes.length / 2;
-const isThrottled = ({ failure }) => failure?.statusCode === 429;
-
-
-/***/ }),
-
-/***/ 7651:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  C: () => (/* binding */ pollCluster)
-});
-
-// EXTERNAL MODULE: external "node:timers/promises"
-var promises_ = __nccwpck_require__(8500);
-// EXTERNAL MODULE: ./src/model.ts
-var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/policy/identity.ts
-var identity = __nccwpck_require__(5446);
-;// CONCATENATED MODULE: ./src/policy/members.ts
+/* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5446);
 
 function mergeMembers(probed) {
     const namesById = new Map();
@@ -1654,7 +1699,7 @@ function mergeMembers(probed) {
         for (const { id, host } of node.latestMembers)
             addTo(namesById, id, host);
     const members = [...namesById].flatMap(([id, names]) => [...names].map((host) => ({ id, host })));
-    const hostsByName = new Map(probed.map((node) => [node.url.hostname, (0,identity/* hostOf */.w4)(node)]));
+    const hostsByName = new Map(probed.map((node) => [node.url.hostname, (0,_identity_js__WEBPACK_IMPORTED_MODULE_0__/* .hostOf */ .w4)(node)]));
     const resolve = ({ host }) => hostsByName.get(host) ?? host;
     const hostsById = new Map();
     for (const member of members)
@@ -1675,87 +1720,87 @@ function addTo(sets, key, value) {
         sets.set(key, new Set([value]));
 }
 
-;// CONCATENATED MODULE: ./src/policy/discovery.ts
+
+/***/ }),
+
+/***/ 2996:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   B5: () => (/* binding */ isThrottled),
+/* harmony export */   O$: () => (/* binding */ mergeAnswers),
+/* harmony export */   Ou: () => (/* binding */ findQueuesAtRisk),
+/* harmony export */   S2: () => (/* binding */ findRetryable),
+/* harmony export */   TK: () => (/* binding */ isRejected),
+/* harmony export */   dg: () => (/* binding */ isTransient),
+/* harmony export */   iK: () => (/* binding */ hasOldNode),
+/* harmony export */   ue: () => (/* binding */ hasMajority)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+
+const PRECEDENCE = {
+    missing: 0,
+    'not-partitioned': 1,
+    partitioned: 2,
+    unauthorized: 3,
+    'unexpected-response': 4,
+    unavailable: 5,
+    'no-response': 6,
+    'not-queried': 7,
+};
+function mergeAnswers(answers, evaluation) {
+    const atRisk = new Set(findQueuesAtRisk(answers, evaluation));
+    const rankOf = (answer) => atRisk.has(answer) ? -1 : PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state];
+    const best = new Map();
+    for (const answer of answers) {
+        const other = best.get(answer.name);
+        if (!other || rankOf(answer) < rankOf(other))
+            best.set(answer.name, answer);
+    }
+    return [...best.values()];
+}
+const findQueuesAtRisk = (answers, evaluation) => hasOldNode(evaluation) ? answers.filter(({ state }) => state === 'partitioned') : [];
+const hasOldNode = ({ nodes }) => nodes.some(({ health, earlierNotReady }) => [health.failure?.code, earlierNotReady?.code].includes('too-old'));
+function findRetryable(queues, evaluation) {
+    const unconfirmed = queues.filter(({ state }) => state !== 'partitioned');
+    const isFinal = unconfirmed.some(({ state }) => FINAL_STATES.includes(state));
+    return !isFinal && hasMajority(evaluation) ? unconfirmed.map(({ name }) => name) : [];
+}
+const FINAL_STATES = ['missing', 'not-partitioned', 'unauthorized'];
+const isTransient = ({ failure }) => failure !== undefined && TRANSIENT_CODES.includes(failure.code);
+const TRANSIENT_CODES = [
+    'server-error',
+    'response-timeout',
+    'connect-failed',
+    'reset',
+    'proxy-upstream-error',
+];
+const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) || node.membership.members.length > 0).length >
+    nodes.length / 2;
+const isThrottled = ({ failure }) => failure?.statusCode === 429;
+const isRejected = (queue) => queue.state === 'unauthorized' || (queue.state === 'unexpected-response' && !isThrottled(queue));
 
 
-function planNextWave(probed, inputs) {
-    const cluster = mergeMembers(probed);
-    const hosts = findUnprobedHosts(probed, cluster);
-    if (exceedsNodeLimit(probed, cluster, hosts))
-        return [];
-    const port = inferSqsPort(inputs);
-    const probedUrls = new Set(probed.map(({ url }) => url.href));
-    return [...new Set([...hosts, ...findRefusingHosts(probed, cluster)])]
-        .map((host) => ({ name: '', url: new URL(`http://${host}:${port}`), isListed: false }))
-        .filter(({ url }) => !probedUrls.has(url.href));
-}
-function checkLimits(probed, required, cluster) {
-    const hosts = findUnprobedHosts(probed, cluster);
-    if (required.length > model/* MAX_NODES */.nm || exceedsNodeLimit(probed, cluster, hosts))
-        return { code: 'too-many-nodes' };
-    const members = cluster.members.filter(({ host }) => hosts.has(host));
-    return members.length > 0 ? { code: 'discovery-incomplete', members } : undefined;
-}
-function findUnprobedHosts(probed, { members }) {
-    const hosts = new Set(members
-        .map(({ host }) => host)
-        .filter((host) => URL.parse(`http://${host}`)?.hostname === host));
-    for (const node of probed)
-        if (!(0,model/* isBehindReverseProxy */.jI)(node))
-            hosts.delete(node.url.hostname);
-    return hosts;
-}
-function findRefusingHosts(probed, { members }) {
-    const memberHosts = new Set(members.map(({ host }) => host));
-    return probed
-        .filter(({ url, health }) => health.failure?.code === 'refused' && memberHosts.has(url.hostname))
-        .map(({ url }) => url.hostname);
-}
-function exceedsNodeLimit(probed, cluster, unprobed) {
-    const discoveredCount = probed.filter(({ isListed }) => !isListed).length + unprobed.size;
-    return (Math.max(cluster.hostsById.size, discoveredCount) > model/* MAX_NODES */.nm ||
-        probed.some(({ membership }) => membership.isOversized));
-}
-function inferSqsPort({ peers, defaultPort }) {
-    const ports = new Set(peers.map((node) => ((0,model/* isBehindReverseProxy */.jI)(node) ? defaultPort : Number(node.url.port || 80))));
-    const [port = defaultPort] = ports;
-    return ports.size === 1 ? port : defaultPort;
-}
+/***/ }),
+
+/***/ 6200:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  LD: () => (/* binding */ decide),
+  _3: () => (/* binding */ evaluate),
+  H_: () => (/* binding */ hasOnlyOutages),
+  J0: () => (/* binding */ isWorthRetrying)
+});
 
 // EXTERNAL MODULE: ./src/failure-kinds.ts
 var failure_kinds = __nccwpck_require__(9139);
-;// CONCATENATED MODULE: ./src/policy/history.ts
-
-
-
-const NO_HISTORY = { memberLists: new Map(), notReady: new Map() };
-function recall({ memberLists, notReady }, result) {
-    const { members } = result.membership;
-    const candidates = (0,model/* isReady */.i_)(result) ? [] : keysOf(result).map((key) => notReady.get(key));
-    return {
-        ...result,
-        latestMembers: members.length > 0 ? members : (memberLists.get(result.url.href) ?? []),
-        earlierNotReady: candidates.find(Boolean),
-    };
-}
-function remember(history, probed, required) {
-    const memberLists = new Map(history.memberLists);
-    for (const { url, latestMembers } of probed)
-        memberLists.set(url.href, latestMembers);
-    const notReady = new Map(history.notReady);
-    for (const key of probed.filter(model/* isReady */.i_).flatMap(keysOf))
-        notReady.delete(key);
-    for (const node of required) {
-        const { failure } = node.health;
-        if (failure && (0,failure_kinds/* kindOf */.I)(failure) === 'not-ready')
-            for (const key of keysOf(node))
-                notReady.set(key, failure);
-    }
-    return { memberLists, notReady };
-}
-const keysOf = (node) => [node.url.href, (0,identity/* endpointOf */.X5)(node)];
-const reportsNotReady = ({ health, earlierNotReady }) => (0,failure_kinds/* kindOf */.I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
-
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/policy/identity.ts
+var identity = __nccwpck_require__(5446);
 ;// CONCATENATED MODULE: ./src/policy/agreement.ts
 
 
@@ -1862,6 +1907,10 @@ function createDiagnosis(required, cluster) {
     };
 }
 
+// EXTERNAL MODULE: ./src/policy/discovery.ts
+var policy_discovery = __nccwpck_require__(5184);
+// EXTERNAL MODULE: ./src/policy/history.ts
+var policy_history = __nccwpck_require__(2266);
 ;// CONCATENATED MODULE: ./src/policy/discovery-status.ts
 
 
@@ -1874,8 +1923,10 @@ function classifyDiscovery(probed, cluster, mode) {
     const areMembersRoutable = probed.some((node) => node.isListed ? cluster.hosts.has((0,identity/* hostOf */.w4)(node)) : runsElastickv(node));
     return areMembersRoutable || mode === 'strict' ? 'members' : 'count-only';
 }
-const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || reportsNotReady(node) || node.latestMembers.length > 0;
+const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || (0,policy_history/* reportsNotReady */.IT)(node) || node.latestMembers.length > 0;
 
+// EXTERNAL MODULE: ./src/policy/members.ts
+var members = __nccwpck_require__(885);
 ;// CONCATENATED MODULE: ./src/policy/required-nodes.ts
 
 
@@ -1884,10 +1935,10 @@ function findRequiredNodes(probed, discovery) {
     if (discovery !== 'members')
         return required;
     const coveredHosts = new Set(required.map(identity/* hostOf */.w4));
-    const notReadyHosts = new Set(required.filter(reportsNotReady).map(identity/* hostOf */.w4));
+    const notReadyHosts = new Set(required.filter(policy_history/* reportsNotReady */.IT).map(identity/* hostOf */.w4));
     for (const node of probed.filter(({ isListed }) => !isListed)) {
         const host = (0,identity/* hostOf */.w4)(node);
-        const isFirstNotReadyOnHost = reportsNotReady(node) && !notReadyHosts.has(host);
+        const isFirstNotReadyOnHost = (0,policy_history/* reportsNotReady */.IT)(node) && !notReadyHosts.has(host);
         if (isFirstNotReadyOnHost || !coveredHosts.has(host))
             required.push(node);
         if (isFirstNotReadyOnHost)
@@ -1907,7 +1958,7 @@ function findRequiredNodes(probed, discovery) {
 
 
 function evaluate(probed, mode) {
-    const cluster = mergeMembers(probed);
+    const cluster = (0,members/* mergeMembers */.q)(probed);
     const discovery = classifyDiscovery(probed, cluster, mode);
     const required = findRequiredNodes(probed, discovery);
     const diagnose = createDiagnosis(required, cluster);
@@ -1917,18 +1968,18 @@ function evaluate(probed, mode) {
         const disagreement = checkAgreement(node);
         return disagreement && failure ? { ...disagreement, cause: failure } : (disagreement ?? failure);
     };
-    const raftIds = findRaftIds(cluster.members);
+    const raftIds = (0,members/* findRaftIds */.z)(cluster.members);
     const nodes = required.map((node) => ({
         ...node,
         raftId: raftIds.get(node.url.hostname),
         failure: findFailure(node),
     }));
-    const clusterFailure = checkLimits(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode);
+    const clusterFailure = (0,policy_discovery/* checkLimits */.J)(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode);
     return { nodes, discovery, clusterFailure };
 }
 function decide(evaluation, queues = []) {
     if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
-        return { ...evaluation, outcome: 'passed', queues: [] };
+        return { ...evaluation, outcome: 'passed', queues };
     if (hasOnlyOutages(evaluation) && areAllPartitioned(queues))
         return { ...evaluation, outcome: 'passed-with-warning', queues };
     return { ...evaluation, outcome: 'failed', queues };
@@ -1941,6 +1992,28 @@ const isWorthRetrying = (verdict) => verdict.outcome === 'failed' && !failureKin
 const failureKinds = ({ nodes, clusterFailure }) => [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => (0,failure_kinds/* kindOf */.I)(one) ?? []);
 const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state }) => state === 'partitioned');
 
+
+/***/ }),
+
+/***/ 8687:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  C: () => (/* binding */ pollCluster)
+});
+
+// EXTERNAL MODULE: external "node:timers/promises"
+var promises_ = __nccwpck_require__(8500);
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/policy/discovery.ts
+var discovery = __nccwpck_require__(5184);
+// EXTERNAL MODULE: ./src/policy/history.ts
+var policy_history = __nccwpck_require__(2266);
+// EXTERNAL MODULE: ./src/policy/verdict.ts + 5 modules
+var policy_verdict = __nccwpck_require__(6200);
 // EXTERNAL MODULE: ./src/probe/dns.ts
 var dns = __nccwpck_require__(7817);
 // EXTERNAL MODULE: ./src/probe/deadline.ts
@@ -3482,19 +3555,21 @@ function sign(request, inputs) {
 
 const CONNECTIONS_PER_NODE = 4;
 const DEFINITE_STATES = ['partitioned', 'not-partitioned', 'missing'];
-async function lookUpQueues(node, names, inputs, network) {
+async function lookUpQueues(node, names, inputs, network, overall) {
     const answers = [];
     const pending = names.values();
     let lastError;
     async function work() {
         const connection = network.connect(node);
         for (const name of pending) {
+            if (overall?.signal.aborted)
+                break;
             if (lastError) {
                 answers.push({ ...lastError, name });
                 continue;
             }
             const request = sign(createLookupRequest(node, name), inputs);
-            const result = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, request, deadline));
+            const result = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, request, deadline), overall);
             network.trace?.(result);
             const answer = { name, node, ...parseLookup(result) };
             answers.push(answer);
@@ -3547,6 +3622,7 @@ function parseLookup({ response, failure }) {
 
 
 
+
 const ELECTION_GRACE_MS = 5_000;
 const LOOKUP_INTERVAL_MS = 250;
 async function confirmQueues(evaluation, inputs, network) {
@@ -3556,7 +3632,7 @@ async function confirmQueues(evaluation, inputs, network) {
     let nodes = evaluation.nodes.filter(model/* isReady */.i_);
     for (;;) {
         const answers = await Promise.all(nodes.map((node) => lookUpQueues(node, names, inputs, network)));
-        queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers.flat()]);
+        queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers.flat()], evaluation);
         const retryable = (0,policy_queues/* findRetryable */.S2)(queues, evaluation);
         nodes = nodes.filter((_, index) => answers[index]?.some(policy_queues/* isTransient */.dg));
         if (retryable.length === 0 || nodes.length === 0 || performance.now() >= endsAt)
@@ -3566,6 +3642,12 @@ async function confirmQueues(evaluation, inputs, network) {
             await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
         names = retryable;
     }
+}
+async function previewQueues(evaluation, earlier, inputs, network) {
+    const nodes = evaluation.nodes.filter(model/* isReady */.i_);
+    const answers = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))));
+    const atRisk = (0,policy_queues/* findQueuesAtRisk */.Ou)(earlier, evaluation);
+    return (0,policy_queues/* mergeAnswers */.O$)([...inputs.queues.map(toUnchecked), ...answers.flat(), ...atRisk], evaluation);
 }
 const toUnchecked = (name) => ({ name, state: 'not-queried' });
 
@@ -3582,23 +3664,29 @@ const POLL_INTERVAL_MS = 1_000;
 async function pollCluster(inputs, network, onPoll) {
     (0,dns/* configureDns */._j)(inputs.peers.length, inputs.timeoutMs);
     const endsAt = performance.now() + inputs.waitMs;
-    let history = NO_HISTORY;
+    const timeLeftMs = () => Math.max(0, endsAt - performance.now());
+    let history = policy_history/* NO_HISTORY */.Vo;
+    let queues = [];
     let isFinalPoll = false;
     for (;;) {
         const probed = await probeCluster(inputs, network, history);
-        const evaluation = evaluate(probed, inputs.raft.mode);
-        history = remember(history, probed, evaluation.nodes);
-        const queues = hasOnlyOutages(evaluation)
-            ? await confirmQueues(evaluation, inputs, network)
-            : [];
-        const verdict = decide(evaluation, queues);
-        const leftMs = endsAt - performance.now();
-        const willRetry = isWorthRetrying(verdict) && leftMs > 0 && !isFinalPoll;
+        const evaluation = (0,policy_verdict/* evaluate */._3)(probed, inputs.raft.mode);
+        history = (0,policy_history/* remember */.kY)(history, probed, evaluation.nodes);
+        const dependsOnQueues = (0,policy_verdict/* hasOnlyOutages */.H_)(evaluation);
+        if (dependsOnQueues)
+            queues = await confirmQueues(evaluation, inputs, network);
+        const willRetry = (0,policy_verdict/* isWorthRetrying */.J0)((0,policy_verdict/* decide */.LD)(evaluation, queues)) && !isFinalPoll && timeLeftMs() > 0;
+        const isFirstChance = queues.every(({ state }) => state === 'not-queried');
+        if (!dependsOnQueues && (isFirstChance || !willRetry)) {
+            const timeoutMs = willRetry ? Math.min(inputs.timeoutMs, timeLeftMs()) : inputs.timeoutMs;
+            queues = await previewQueues(evaluation, queues, { ...inputs, timeoutMs }, network);
+        }
+        const verdict = (0,policy_verdict/* decide */.LD)(evaluation, queues);
         onPoll?.(verdict, willRetry);
         if (!willRetry)
             return verdict;
-        isFinalPoll = leftMs <= POLL_INTERVAL_MS;
-        await (0,promises_.setTimeout)(Math.min(leftMs, POLL_INTERVAL_MS));
+        isFinalPoll = timeLeftMs() <= POLL_INTERVAL_MS;
+        await (0,promises_.setTimeout)(Math.min(timeLeftMs(), POLL_INTERVAL_MS));
     }
 }
 async function probeCluster(inputs, network, history) {
@@ -3606,8 +3694,8 @@ async function probeCluster(inputs, network, history) {
     let wave = inputs.peers;
     for (let count = 0; count < model/* MAX_WAVES */.Wq && wave.length > 0; count++) {
         const results = await Promise.all(wave.map((node) => probeNode(node, inputs, network)));
-        probed.push(...results.map((result) => recall(history, result)));
-        wave = planNextWave(probed, inputs);
+        probed.push(...results.map((result) => (0,policy_history/* recall */.I9)(history, result)));
+        wave = (0,discovery/* planNextWave */.E)(probed, inputs);
     }
     return probed;
 }
@@ -3622,11 +3710,12 @@ async function probeCluster(inputs, network, history) {
 /* harmony export */   N: () => (/* binding */ withDeadline),
 /* harmony export */   P: () => (/* binding */ toTimeoutFailure)
 /* harmony export */ });
-async function withDeadline(timeoutMs, work) {
+async function withDeadline(timeoutMs, work, outer) {
     const controller = new AbortController();
     const timer = setTimeout(() => controller.abort(), timeoutMs);
+    const signal = outer ? AbortSignal.any([outer.signal, controller.signal]) : controller.signal;
     try {
-        return await work({ timeoutMs, signal: controller.signal });
+        return await work({ timeoutMs, signal });
     }
     finally {
         clearTimeout(timer);
@@ -4062,16 +4151,18 @@ function findProxy(url) {
 /* harmony export */   T: () => (/* binding */ advise)
 /* harmony export */ });
 /* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
-/* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4269);
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
-/* harmony import */ var _messages_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7737);
-/* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
-/* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7462);
-/* harmony import */ var _messages_queues_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8785);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(7450);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(8600);
+/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2996);
+/* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4269);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3767);
+/* harmony import */ var _messages_cluster_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7737);
+/* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
+/* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7462);
+/* harmony import */ var _messages_queues_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8785);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_11__ = __nccwpck_require__(7450);
+/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(8600);
+
 
 
 
@@ -4084,19 +4175,20 @@ function findProxy(url) {
 
 
 function advise(verdict, context) {
-    const byCode = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(verdict.nodes), ({ failure }) => failure?.code);
+    const queuesAtRisk = (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict.queues, verdict);
+    const byCode = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(verdict.nodes), ({ failure }) => failure?.code);
     return [
-        ...[...byCode].flatMap(([code, nodes]) => code ? `${describeGroup(nodes)} ${_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .REMEDIATIONS */ .bs[code](context, nodes)}` : []),
+        ...[...byCode].flatMap(([code, nodes]) => code ? `${describeGroup(nodes)} ${_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__/* .REMEDIATIONS */ .bs[code](context, nodes, queuesAtRisk)}` : []),
         ...adviseOnCluster(verdict, context),
-        ...(0,_messages_queues_js__WEBPACK_IMPORTED_MODULE_5__/* .explainQueues */ .a)(verdict, context),
+        ...(0,_messages_queues_js__WEBPACK_IMPORTED_MODULE_6__/* .explainQueues */ .ai)(verdict, context),
         ...suggestWait(verdict, context),
     ];
 }
 function describeGroup(nodes) {
-    const groups = [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)(nodes, (node) => (0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label + (0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .detailOf */ .Rw)(node)).values()];
+    const groups = [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)(nodes, (node) => (0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(node).label + (0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .detailOf */ .Rw)(node)).values()];
     const sentences = groups.slice(0, 3).map((group) => {
         const [first] = group;
-        return `**${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNodes */ .db)(group)} ${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(first).predicate(group.length)}.** ${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .detailOf */ .Rw)(first)}.`;
+        return `**${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_8__/* .nameNodes */ .db)(group)} ${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(first).predicate(group.length)}.** ${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .detailOf */ .Rw)(first)}.`;
     });
     if (groups.length > 3)
         sentences.push('The table shows more nodes with this failure.');
@@ -4105,9 +4197,9 @@ function describeGroup(nodes) {
 function adviseOnCluster({ clusterFailure }, context) {
     if (!clusterFailure)
         return [];
-    const { problem, remediation } = _messages_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code];
+    const { problem, remediation } = _messages_cluster_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code];
     return [
-        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_8__/* .upperFirst */ .Zb)(problem())}.** ${(0,_messages_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .describeClusterFailure */ .mY)(clusterFailure)}. ${remediation(context)}`,
+        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .upperFirst */ .Zb)(problem())}.** ${(0,_messages_cluster_js__WEBPACK_IMPORTED_MODULE_3__/* .describeClusterFailure */ .mY)(clusterFailure)}. ${remediation(context)}`,
     ];
 }
 function suggestWait({ outcome, nodes }, context) {
@@ -4116,7 +4208,7 @@ function suggestWait({ outcome, nodes }, context) {
     if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
         return [];
     return [
-        `**The gate polled only once.** ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_9__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_9__/* .input */ .hF)(context, 'wait', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_10__/* .formatDuration */ .a3)(timeoutMs))}.`,
+        `**The gate polled only once.** ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_10__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_10__/* .input */ .hF)(context, 'wait', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_11__/* .formatDuration */ .a3)(timeoutMs))}.`,
     ];
 }
 
@@ -4436,6 +4528,7 @@ function describeFailure(failure, node, shouldQuote = Boolean) {
 
 
 
+const MESSAGES_AT_RISK = "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable.";
 const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, messages may be getting lost now: follow the runbook before you upgrade, because an upgrade can make them unrecoverable. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
 const FLAG_CHANGE = 'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.';
 const suggestTimeout = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'timeout', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
@@ -4482,7 +4575,9 @@ const REMEDIATIONS = {
     'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
     'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
     'down-behind-proxy': (context, nodes) => `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
-    'too-old': adviseUpgrade,
+    'too-old': (context, _nodes, queuesAtRisk = []) => queuesAtRisk.length > 0
+        ? `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameQueues */ .OV)(queuesAtRisk)} ${queuesAtRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`
+        : adviseUpgrade(context),
     'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
     'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, list the nodes individually instead of a load balancer or shared DNS name.`,
     'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect this runner to the network that resolves the name (for example, over a VPN), or use the IP address.`,
@@ -4546,10 +4641,15 @@ const nowDown = (earlier) => ({
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
-  a: () => (/* binding */ explainQueues),
-  J: () => (/* binding */ warnAboutQueues)
+  gT: () => (/* binding */ describeQueues),
+  ai: () => (/* binding */ explainQueues),
+  aT: () => (/* binding */ warnAboutQueues)
 });
 
+// EXTERNAL MODULE: ./src/policy/queues.ts
+var queues = __nccwpck_require__(2996);
+// EXTERNAL MODULE: ./src/policy/verdict.ts + 5 modules
+var policy_verdict = __nccwpck_require__(6200);
 // EXTERNAL MODULE: ./src/report/group-by.ts
 var group_by = __nccwpck_require__(3767);
 // EXTERNAL MODULE: ./src/report/text/english.ts
@@ -4557,11 +4657,9 @@ var english = __nccwpck_require__(2888);
 // EXTERNAL MODULE: ./src/report/text/markdown.ts
 var markdown = __nccwpck_require__(2087);
 // EXTERNAL MODULE: ./src/report/text/names.ts
-var names = __nccwpck_require__(8472);
+var text_names = __nccwpck_require__(8472);
 // EXTERNAL MODULE: ./src/report/text/references.ts
 var references = __nccwpck_require__(8600);
-// EXTERNAL MODULE: ./src/policy/queues.ts
-var queues = __nccwpck_require__(2996);
 // EXTERNAL MODULE: ./src/report/messages/node-remediations.ts
 var node_remediations = __nccwpck_require__(7462);
 ;// CONCATENATED MODULE: ./src/report/messages/lookup-remediations.ts
@@ -4609,12 +4707,50 @@ var node_descriptions = __nccwpck_require__(9879);
 
 
 
-const warnAboutQueues = ({ queues }, context) => `The release can proceed because everything in ${(0,references/* input */.hF)(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`;
+
+
+function describeQueues(verdict) {
+    if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning')
+        return '';
+    const isDoubtful = (0,queues/* hasOldNode */.iK)(verdict);
+    const predicateOf = ({ state }) => isDoubtful && state !== 'partitioned' ? NOT_CONFIRMED : (PREDICATES[state] ?? NOT_CHECKED);
+    const groups = (0,group_by/* groupBy */.$)(verdict.queues, predicateOf);
+    const clauses = [...groups].map(([{ one, many }, queues]) => `${(0,text_names/* nameQueues */.OV)(queues)} ${queues.length === 1 ? one : many}`);
+    const caveat = groups.has(NOT_CONFIRMED)
+        ? " That isn't an all-clear: an old node can hide partitions, and the cluster may have other queues."
+        : '';
+    return `Queues: ${clauses.join('; ')}.${caveat}`;
+}
+const PREDICATES = {
+    partitioned: { one: 'exists and is partitioned', many: 'exist and are partitioned' },
+    'not-partitioned': { one: "isn't partitioned", many: "aren't partitioned" },
+    missing: { one: "doesn't exist yet", many: "don't exist yet" },
+};
+const NOT_CHECKED = { one: "couldn't be checked", many: "couldn't be checked" };
+const NOT_CONFIRMED = {
+    one: 'is not confirmed as partitioned',
+    many: 'are not confirmed as partitioned',
+};
+function warnAboutQueues(verdict, context) {
+    const option = (0,references/* input */.hF)(context, 'queues');
+    if (verdict.outcome === 'passed-with-warning')
+        return [
+            `The release can proceed because everything in ${option} already exists: ${(0,text_names/* nameQueues */.OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
+        ];
+    const rejected = verdict.queues.find(queues/* isRejected */.TK);
+    if (verdict.outcome === 'failed' || !rejected)
+        return [];
+    return [
+        `**During an outage, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
+    ];
+}
 function explainQueues(verdict, context) {
+    if (!(0,policy_verdict/* hasOnlyOutages */.H_)(verdict))
+        return [];
     const option = (0,references/* input */.hF)(context, 'queues');
     const rule = `The gate tolerates a node that is down only if everything in ${option} already exists as a partitioned queue.`;
     return [...(0,group_by/* groupBy */.$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
-        const names = nameQueues(queues);
+        const names = (0,text_names/* nameQueues */.OV)(queues);
         const isOne = queues.length === 1;
         if (state === 'partitioned')
             return [];
@@ -4633,9 +4769,8 @@ function explainLookup(queue, verdict, context) {
     const reason = failure.statusCode
         ? (0,markdown/* untrusted */.bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
         : (0,english/* lowerFirst */.oZ)((0,node_descriptions/* describeFailure */.Ic)(failure));
-    return `The lookup on ${(0,names/* nameNode */.et)(node)} failed: ${reason}. ${step}`;
+    return `The lookup on ${(0,text_names/* nameNode */.et)(node)} failed: ${reason}. ${step}`;
 }
-const nameQueues = (queues) => (0,english/* joinItems */.Vp)(queues.map(({ name }) => (0,markdown/* code */.aY)(name)));
 
 
 /***/ }),
@@ -4757,6 +4892,7 @@ const toNumberedList = (items) => items.map((item, index) => (items.length > 1 ?
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   OV: () => (/* binding */ nameQueues),
 /* harmony export */   PZ: () => (/* binding */ nameMembers),
 /* harmony export */   db: () => (/* binding */ nameNodes),
 /* harmony export */   et: () => (/* binding */ nameNode),
@@ -4771,6 +4907,7 @@ function nameNode({ name, url }) {
     return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(name ? `${name} (${address})` : address, 150);
 }
 const nameNodes = (nodes) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)(nodes.map(nameNode));
+const nameQueues = (queues) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(name)));
 const nameMembers = (members, limit = 5) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)([...new Set(members.map(({ id, host }) => `${id} at ${host}`))].map(_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .untrusted */ .bp), limit);
 function addressWithPort({ protocol, hostname, port, pathname }) {
     const defaultPort = protocol === 'https:' ? 443 : 80;
@@ -4902,8 +5039,8 @@ function describeVerdict(verdict, context, timeline) {
     return {
         tone,
         headline: (0,headline/* writeHeadline */.m)(verdict, capability),
-        note: (0,cluster/* describeScope */.OI)(verdict, context),
-        warning: outcome === 'passed-with-warning' ? (0,queues/* warnAboutQueues */.J)(verdict, context) : '',
+        notes: [(0,cluster/* describeScope */.OI)(verdict, context), (0,queues/* describeQueues */.gT)(verdict)].filter(Boolean),
+        warnings: (0,queues/* warnAboutQueues */.aT)(verdict, context),
         table: {
             rows: nodes.map((node) => toRow(node, tone)),
             failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),

@@ -85,7 +85,7 @@ export function describeResult(
       ...common,
       tone: 'success',
       headline: 'Passed: this cluster serves partitioned FIFO queues',
-      note: `${describeScope(gate, context)} ${condition}`.trim(),
+      notes: [`${describeScope(gate, context)} ${condition}`.trim()],
       advice: [],
     }
   }

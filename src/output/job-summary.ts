@@ -12,14 +12,14 @@ const MAX_FAILING_ROWS = 5
 
 /** Renders the job summary: the result, the evidence, what to do, and the run's circumstances. */
 export function renderSummary(report: Report, date: Date): string {
-  const { tone, headline, note, warning, table, advice, closing, timeline } = report
-  const { inputWarnings = [], footer = [] } = report
+  const { tone, headline, table, advice, closing, timeline } = report
+  const { notes = [], warnings = [], inputWarnings = [], footer = [] } = report
   const isLong = table && table.rows.length > MAX_OPEN_ROWS && advice.length > 0
   const time = `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`
   const blocks = [
     `## ${ICONS[tone]} ${headline}`,
-    note,
-    warning,
+    ...warnings.map((text) => (tone === 'warning' ? text : `${ICONS.warning} ${text}`)),
+    ...notes,
     ...inputWarnings.map((line) => `${ICONS.warning} ${code(line)}`),
     table && (isLong ? renderFailingRows(table) : renderTable(table.rows)),
     advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,

@@ -15,16 +15,15 @@ export function toReportOutput(verdict: Verdict): string {
 
 /** The document that `--json` prints. Without a verdict, the inputs were invalid or the gate crashed. */
 export function toJsonDocument(report: Report, verdict?: Verdict, inputs?: Inputs): string {
+  const { headline, notes = [], warnings = [], advice } = report
   const states = new Map(verdict?.queues.map(({ name, state }) => [name, state]))
   const document = {
     outcome: verdict?.outcome ?? 'failed',
-    message: toPlainText(report.headline),
+    message: toPlainText(headline),
     nodes: verdict ? listNodes(verdict) : [],
     queues:
       inputs?.queues.map((name) => ({ name, state: states.get(name) ?? 'not-queried' })) ?? [],
-    advice: [report.note, report.warning, ...report.advice].flatMap((text) =>
-      text ? toPlainText(text) : [],
-    ),
+    advice: [...notes, ...warnings, ...advice].map((text) => toPlainText(text)),
   }
   // Escapes keep the strings intact, but harmless in a CI log or on a terminal.
   return JSON.stringify(document, null, 2).replace(/#(?=#)|[^\n\P{C}]|[\u2028\u2029]/gu, (match) =>

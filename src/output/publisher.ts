@@ -109,15 +109,15 @@ export class Publisher {
   }
 
   #writeLog(report: Report, log: Log): void {
-    const { tone, headline, note, warning, table, advice, closing } = report
+    const { tone, headline, notes = [], warnings = [], table, advice, closing } = report
     if (table && !table.isLogged) {
       log.writeTable(table)
       log.write('')
     }
     log.write(headline, tone) // The log doesn't show an annotation's title.
-    if (note) log.write(note)
+    for (const note of notes) log.write(note)
 
-    const body = [warning, toNumberedList(advice), closing].filter(Boolean).join('\n\n')
+    const body = [...warnings, toNumberedList(advice), closing].filter(Boolean).join('\n\n')
     if (!body) return
     const isAnnotationComplete = this.#canUseCommands && annotate(report, body, this.#invocation)
     if (!isAnnotationComplete) log.write(`\n${body}`)

@@ -7,21 +7,38 @@ const PRECEDENCE: Record<QueueState, number> = {
   'not-partitioned': 1,
   partitioned: 2,
   unauthorized: 3,
-  unavailable: 4,
-  'unexpected-response': 5,
+  'unexpected-response': 4,
+  unavailable: 5,
   'no-response': 6,
   'not-queried': 7,
 }
 
 /** Keeps the answer that takes precedence for each queue, in order of first appearance. */
-export function mergeAnswers(answers: Queue[]): Queue[] {
+export function mergeAnswers(answers: Queue[], evaluation: Evaluation): Queue[] {
+  const atRisk = new Set(findQueuesAtRisk(answers, evaluation))
+  const rankOf = (answer: Queue) =>
+    atRisk.has(answer) ? -1 : PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state]
+
   const best = new Map<string, Queue>()
   for (const answer of answers) {
     const other = best.get(answer.name)
-    if (!other || PRECEDENCE[answer.state] < PRECEDENCE[other.state]) best.set(answer.name, answer)
+    if (!other || rankOf(answer) < rankOf(other)) best.set(answer.name, answer)
   }
   return [...best.values()]
 }
+
+/**
+ * Returns the queues that an old node endangers. One `partitioned` answer settles that, because an
+ * old leader reports a partitioned queue as an ordinary one, but never the reverse.
+ */
+export const findQueuesAtRisk = (answers: Queue[], evaluation: Evaluation): Queue[] =>
+  hasOldNode(evaluation) ? answers.filter(({ state }) => state === 'partitioned') : []
+
+/** Whether a node is too old, or was when it was last seen. The gate then always fails. */
+export const hasOldNode = ({ nodes }: Evaluation): boolean =>
+  nodes.some(({ health, earlierNotReady }) =>
+    [health.failure?.code, earlierNotReady?.code].includes('too-old'),
+  )
 
 /** Returns the queues to look up again: the unanswered ones, unless no answer could help the verdict. */
 export function findRetryable(queues: Queue[], evaluation: Evaluation): string[] {
@@ -51,3 +68,7 @@ export const hasMajority = ({ nodes }: Evaluation): boolean =>
 
 /** Whether a proxy rate-limited the lookup, which says nothing about its configuration. */
 export const isThrottled = ({ failure }: Queue): boolean => failure?.statusCode === 429
+
+/** Whether elastickv or a proxy turned the lookup down, as it will again until someone steps in. */
+export const isRejected = (queue: Queue): boolean =>
+  queue.state === 'unauthorized' || (queue.state === 'unexpected-response' && !isThrottled(queue))

@@ -47,7 +47,7 @@ export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {
  */
 export function decide(evaluation: Evaluation, queues: Queue[] = []): Verdict {
   if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
-    return { ...evaluation, outcome: 'passed', queues: [] }
+    return { ...evaluation, outcome: 'passed', queues }
   if (hasOnlyOutages(evaluation) && areAllPartitioned(queues))
     return { ...evaluation, outcome: 'passed-with-warning', queues }
   return { ...evaluation, outcome: 'failed', queues }

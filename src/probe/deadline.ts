@@ -6,15 +6,17 @@ export interface Deadline {
   signal: AbortSignal
 }
 
-/** Runs work with a deadline that starts now. The work must end when the signal aborts. */
+/** Runs work with a deadline that starts now, within an outer one. The work must end when the signal aborts. */
 export async function withDeadline<T>(
   timeoutMs: number,
   work: (deadline: Deadline) => Promise<T>,
+  outer?: Deadline,
 ): Promise<T> {
   const controller = new AbortController()
   const timer = setTimeout(() => controller.abort(), timeoutMs)
+  const signal = outer ? AbortSignal.any([outer.signal, controller.signal]) : controller.signal
   try {
-    return await work({ timeoutMs, signal: controller.signal })
+    return await work({ timeoutMs, signal })
   } finally {
     clearTimeout(timer)
   }

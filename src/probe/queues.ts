@@ -1,5 +1,5 @@
 import type { ClusterNode, Inputs, Queue, QueueState } from '../model.ts'
-import { withDeadline } from './deadline.ts'
+import { type Deadline, withDeadline } from './deadline.ts'
 import {
   type Exchange,
   exchange,
@@ -17,12 +17,14 @@ const DEFINITE_STATES: QueueState[] = ['partitioned', 'not-partitioned', 'missin
 /**
  * Looks up queues on one node, with `timeout` per request, and returns one answer per queue.
  * After any error, which is never specific to one queue, it stops and reports that error for the rest.
+ * Queues that it doesn't reach before the overall deadline get no answer.
  */
 export async function lookUpQueues(
   node: ClusterNode,
   names: string[],
   inputs: Inputs,
   network: Network,
+  overall?: Deadline,
 ): Promise<Queue[]> {
   const answers: Queue[] = []
   const pending = names.values()
@@ -32,13 +34,16 @@ export async function lookUpQueues(
     const connection = network.connect(node)
     // The workers share one iterator, so each name goes to exactly one of them.
     for (const name of pending) {
+      if (overall?.signal.aborted) break
       if (lastError) {
         answers.push({ ...lastError, name })
         continue
       }
       const request = sign(createLookupRequest(node, name), inputs)
-      const result = await withDeadline(inputs.timeoutMs, (deadline) =>
-        exchange(connection, request, deadline),
+      const result = await withDeadline(
+        inputs.timeoutMs,
+        (deadline) => exchange(connection, request, deadline),
+        overall,
       )
       network.trace?.(result)
       const answer = { name, node, ...parseLookup(result) }

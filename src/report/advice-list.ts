@@ -1,5 +1,6 @@
 import { kindOf } from '../failure-kinds.ts'
 import type { Context, RequiredNode, Verdict } from '../model.ts'
+import { findQueuesAtRisk } from '../policy/queues.ts'
 import { sortFailing } from './advice-order.ts'
 import { groupBy } from './group-by.ts'
 import { CLUSTER_MESSAGES, describeClusterFailure } from './messages/cluster.ts'
@@ -13,10 +14,11 @@ import { input } from './text/references.ts'
 
 /** Says what to do, in order. Each item names the nodes, what was observed, and one safe first step. */
 export function advise(verdict: Verdict, context: Context): string[] {
+  const queuesAtRisk = findQueuesAtRisk(verdict.queues, verdict)
   const byCode = groupBy(sortFailing(verdict.nodes), ({ failure }) => failure?.code)
   return [
     ...[...byCode].flatMap(([code, nodes]) =>
-      code ? `${describeGroup(nodes)} ${REMEDIATIONS[code](context, nodes)}` : [],
+      code ? `${describeGroup(nodes)} ${REMEDIATIONS[code](context, nodes, queuesAtRisk)}` : [],
     ),
     ...adviseOnCluster(verdict, context),
     ...explainQueues(verdict, context),

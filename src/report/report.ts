@@ -5,10 +5,10 @@ export type Tone = 'success' | 'warning' | 'failure'
 export interface Report {
   tone: Tone
   headline: string
-  /** A neutral remark, directly under the headline. */
-  note?: string
-  /** Why the step passes although something is wrong. */
-  warning?: string
+  /** Neutral remarks, directly under the headline. */
+  notes?: string[]
+  /** What is wrong, but doesn't fail the step. */
+  warnings?: string[]
   table?: Table
   /** What to do, in order. */
   advice: string[]

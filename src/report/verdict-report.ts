@@ -3,7 +3,7 @@ import { advise } from './advice-list.ts'
 import { sortFailing } from './advice-order.ts'
 import { describeMembership, describeScope } from './messages/cluster.ts'
 import { summarize, writeHeadline } from './messages/headline.ts'
-import { warnAboutQueues } from './messages/queues.ts'
+import { describeQueues, warnAboutQueues } from './messages/queues.ts'
 import { CANCELED, HOW_TO_RERUN } from './messages/run.ts'
 import { toRow } from './node-table.ts'
 import type { Report, Timeline, Tone } from './report.ts'
@@ -23,8 +23,8 @@ export function describeVerdict(verdict: Verdict, context: Context, timeline?: T
   return {
     tone,
     headline: writeHeadline(verdict, capability),
-    note: describeScope(verdict, context),
-    warning: outcome === 'passed-with-warning' ? warnAboutQueues(verdict, context) : '',
+    notes: [describeScope(verdict, context), describeQueues(verdict)].filter(Boolean),
+    warnings: warnAboutQueues(verdict, context),
     table: {
       rows: nodes.map((node) => toRow(node, tone)),
       failingRows: sortFailing(nodes).map((node) => toRow(node, tone)),

@@ -102,6 +102,14 @@ describe.each([
         return `exit code ${exitCode}\n${log}`
       }
 
+      expect(await release('orders.fifo, new.fifo')).toMatch(
+        /^exit code 0(?!.*::warning).*`orders.fifo` exists.*`new.fifo` doesn't exist/s,
+      )
+      if (hasAuth)
+        expect(await release('orders.fifo', { ...KEY, 'secret-access-key': 'wrong' })).toMatch(
+          /^exit code 0.*::warning.*would not let a hotfix through.*signature does not match/s,
+        )
+
       await kills[victim](signal)
       expect(await release('orders.fifo')).toMatch(/^exit code 0/)
       expect(await release('orders.fifo, new.fifo')).toMatch(

@@ -10,15 +10,19 @@ test.each([
   ['partitioned', 'unexpected-response'],
   ['partitioned', 'no-response'],
   ['unauthorized', 'unavailable'],
+  ['unexpected-response', 'unavailable'],
   ['no-response', 'not-queried'],
 ])('%s outranks %s, in either order', (winner, loser) => {
   for (const states of [
     [winner, loser],
     [loser, winner],
   ])
-    expect(mergeAnswers(states.map((state) => ({ name: 'a.fifo', state })))).toEqual([
-      { name: 'a.fifo', state: winner },
-    ])
+    expect(
+      mergeAnswers(
+        states.map((state) => ({ name: 'a.fifo', state })),
+        verdictOf([listed('kv1')]),
+      ),
+    ).toEqual([{ name: 'a.fifo', state: winner }])
 })
 
 test.each([

@@ -19,8 +19,9 @@ test.each([
   [ONE_DOWN, 'single.fifo', ['failed', 'not-partitioned'], 2],
   [ONE_DOWN, '', ['failed'], 0],
   [['down', 'down'], 'orders.fifo', ['failed', 'not-queried'], 0],
-  [['ready', 'old', 'down'], 'orders.fifo', ['failed'], 0],
-  [['ready', 'ready'], 'new.fifo', ['passed'], 0],
+  [['ready', 'old', 'down'], 'orders.fifo', ['failed', 'partitioned'], 1],
+  [['ready', 'ready'], 'new.fifo', ['passed', 'missing'], 2],
+  [['ready', 'ready'], '', ['passed'], 0],
 ])('nodes %j with queues "%s": %j, after %i lookups', async (states, queues, result, lookups) => {
   const cluster = await startLookupCluster(states)
   expect([await release(cluster, queues), cluster.lookups.length]).toEqual([result, lookups])

@@ -1,12 +1,15 @@
 import type { NodeFailureCode } from '../../failure-kinds.ts'
-import { type Context, type RequiredNode, USUAL_SQS_PORT } from '../../model.ts'
+import { type Context, type Queue, type RequiredNode, USUAL_SQS_PORT } from '../../model.ts'
 import { code } from '../text/markdown.ts'
-import { addressWithPort, nameMembers } from '../text/names.ts'
+import { addressWithPort, nameMembers, nameQueues } from '../text/names.ts'
 import { formatDuration } from '../text/numbers.ts'
 import { input, runbook } from '../text/references.ts'
 
 /** One safe first step for the nodes that share a failure code. */
-type Remediation = (context: Context, nodes: RequiredNode[]) => string
+type Remediation = (context: Context, nodes: RequiredNode[], queuesAtRisk?: Queue[]) => string
+
+const MESSAGES_AT_RISK =
+  "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable."
 
 /** The upgrade advice, with its safety conditions. The canary gives the same. */
 export const adviseUpgrade = (context: Context): string =>
@@ -90,7 +93,10 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'down-behind-proxy': (context, nodes) =>
     `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
 
-  'too-old': adviseUpgrade,
+  'too-old': (context, _nodes, queuesAtRisk = []) =>
+    queuesAtRisk.length > 0
+      ? `${nameQueues(queuesAtRisk)} ${queuesAtRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${runbook(context, 'a-node-is-too-old')}`
+      : adviseUpgrade(context),
   'too-old-image': (context) =>
     `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${runbook(context, 'a-node-is-too-old')}`,
 

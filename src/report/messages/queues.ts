@@ -1,18 +1,61 @@
-import type { Context, Queue, Verdict } from '../../model.ts'
+import type { Context, Queue, QueueState, Verdict } from '../../model.ts'
+import { hasOldNode, isRejected } from '../../policy/queues.ts'
+import { hasOnlyOutages } from '../../policy/verdict.ts'
 import { groupBy } from '../group-by.ts'
-import { joinItems, lowerFirst } from '../text/english.ts'
-import { code, untrusted } from '../text/markdown.ts'
-import { nameNode } from '../text/names.ts'
+import { lowerFirst } from '../text/english.ts'
+import { untrusted } from '../text/markdown.ts'
+import { nameNode, nameQueues } from '../text/names.ts'
 import { input } from '../text/references.ts'
 import { adviseOnLookup } from './lookup-remediations.ts'
 import { describeFailure } from './node-descriptions.ts'
 
-/** The warning on a pass that relies on `queues`. */
-export const warnAboutQueues = ({ queues }: Verdict, context: Context): string =>
-  `The release can proceed because everything in ${input(context, 'queues')} already exists: ${nameQueues(queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`
+/** One line with the state of each queue. Empty without `queues`, or if the warning names them all. */
+export function describeQueues(verdict: Verdict): string {
+  if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning') return ''
+  const isDoubtful = hasOldNode(verdict)
+  const predicateOf = ({ state }: Queue) =>
+    isDoubtful && state !== 'partitioned' ? NOT_CONFIRMED : (PREDICATES[state] ?? NOT_CHECKED)
+
+  const groups = groupBy(verdict.queues, predicateOf)
+  const clauses = [...groups].map(
+    ([{ one, many }, queues]) => `${nameQueues(queues)} ${queues.length === 1 ? one : many}`,
+  )
+  const caveat = groups.has(NOT_CONFIRMED)
+    ? " That isn't an all-clear: an old node can hide partitions, and the cluster may have other queues."
+    : ''
+  return `Queues: ${clauses.join('; ')}.${caveat}`
+}
+
+type Predicate = { one: string; many: string }
+
+const PREDICATES: Partial<Record<QueueState, Predicate>> = {
+  partitioned: { one: 'exists and is partitioned', many: 'exist and are partitioned' },
+  'not-partitioned': { one: "isn't partitioned", many: "aren't partitioned" },
+  missing: { one: "doesn't exist yet", many: "don't exist yet" },
+}
+const NOT_CHECKED: Predicate = { one: "couldn't be checked", many: "couldn't be checked" }
+const NOT_CONFIRMED: Predicate = {
+  one: 'is not confirmed as partitioned',
+  many: 'are not confirmed as partitioned',
+}
+
+/** Warns about a pass that relies on `queues`, or one whose lookup would block a hotfix. */
+export function warnAboutQueues(verdict: Verdict, context: Context): string[] {
+  const option = input(context, 'queues')
+  if (verdict.outcome === 'passed-with-warning')
+    return [
+      `The release can proceed because everything in ${option} already exists: ${nameQueues(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
+    ]
+  const rejected = verdict.queues.find(isRejected)
+  if (verdict.outcome === 'failed' || !rejected) return []
+  return [
+    `**During an outage, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
+  ]
+}
 
 /** Explains why `queues` did not let the gate pass despite an outage, in one item per reason. */
 export function explainQueues(verdict: Verdict, context: Context): string[] {
+  if (!hasOnlyOutages(verdict)) return []
   const option = input(context, 'queues')
   const rule = `The gate tolerates a node that is down only if everything in ${option} already exists as a partitioned queue.`
   return [...groupBy(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
@@ -37,5 +80,3 @@ function explainLookup(queue: Queue, verdict: Verdict, context: Context): string
     : lowerFirst(describeFailure(failure))
   return `The lookup on ${nameNode(node)} failed: ${reason}. ${step}`
 }
-
-const nameQueues = (queues: Queue[]) => joinItems(queues.map(({ name }) => code(name)))

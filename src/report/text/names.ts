@@ -1,4 +1,4 @@
-import type { ClusterNode, Member } from '../../model.ts'
+import type { ClusterNode, Member, Queue } from '../../model.ts'
 import { joinItems } from './english.ts'
 import { code, untrusted } from './markdown.ts'
 
@@ -10,6 +10,10 @@ export function nameNode({ name, url }: ClusterNode): string {
 
 /** Names a few nodes, and counts the rest. */
 export const nameNodes = (nodes: ClusterNode[]): string => joinItems(nodes.map(nameNode))
+
+/** Names a few queues, and counts the rest. */
+export const nameQueues = (queues: Queue[]): string =>
+  joinItems(queues.map(({ name }) => code(name)))
 
 /** Names a few members, such as "n1 at 10.0.0.1 and n2 at 10.0.0.2", and counts the rest. */
 export const nameMembers = (members: Member[], limit = 5): string =>
