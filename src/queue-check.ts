@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Evaluation, type Inputs, isReady, type Queue } from './model.ts'
-import { findQueuesAtRisk, findRetryable, isTransient, mergeAnswers } from './policy/queues.ts'
+import { findQueuesAtRisk, findRetryable, mergeAnswers } from './policy/queues.ts'
 import { withDeadline } from './probe/deadline.ts'
 import type { Network } from './probe/http.ts'
 import { lookUpQueues } from './probe/queues.ts'
@@ -20,15 +20,14 @@ export async function confirmQueues(
   const endsAt = performance.now() + ELECTION_GRACE_MS
   let queues = inputs.queues.map(toUnchecked)
   let names = inputs.queues
-  let nodes = evaluation.nodes.filter(isReady)
+  const nodes = evaluation.nodes.filter(isReady)
   for (;;) {
     const answers = await Promise.all(
       nodes.map((node) => lookUpQueues(node, names, inputs, network)),
     )
     queues = mergeAnswers([...queues, ...answers.flat()], evaluation)
-    const retryable = findRetryable(queues, evaluation)
-    nodes = nodes.filter((_, index) => answers[index]?.some(isTransient))
-    if (retryable.length === 0 || nodes.length === 0 || performance.now() >= endsAt) return queues
+    const retryable = findRetryable(queues, answers.flat(), evaluation)
+    if (retryable.length === 0 || performance.now() >= endsAt) return queues
 
     const hasProgressed = retryable.length < names.length
     if (!hasProgressed) await sleep(LOOKUP_INTERVAL_MS)

@@ -28054,7 +28054,6 @@ function addTo(sets, key, value) {
 /* harmony export */   Ou: () => (/* binding */ findQueuesAtRisk),
 /* harmony export */   S2: () => (/* binding */ findRetryable),
 /* harmony export */   TK: () => (/* binding */ isRejected),
-/* harmony export */   dg: () => (/* binding */ isTransient),
 /* harmony export */   iK: () => (/* binding */ hasOldNode),
 /* harmony export */   ue: () => (/* binding */ hasMajority)
 /* harmony export */ });
@@ -28083,10 +28082,12 @@ function mergeAnswers(answers, evaluation) {
 }
 const findQueuesAtRisk = (answers, evaluation) => hasOldNode(evaluation) ? answers.filter(({ state }) => state === 'partitioned') : [];
 const hasOldNode = ({ nodes }) => nodes.some(({ health, earlierNotReady }) => [health.failure?.code, earlierNotReady?.code].includes('too-old'));
-function findRetryable(queues, evaluation) {
+function findRetryable(queues, answers, evaluation) {
+    const transient = new Set(answers.filter(isTransient).map(({ name }) => name));
     const unconfirmed = queues.filter(({ state }) => state !== 'partitioned');
-    const isFinal = unconfirmed.some(({ state }) => FINAL_STATES.includes(state));
-    return !isFinal && hasMajority(evaluation) ? unconfirmed.map(({ name }) => name) : [];
+    const canRecover = hasMajority(evaluation) &&
+        unconfirmed.every(({ name, state }) => transient.has(name) && !FINAL_STATES.includes(state));
+    return canRecover ? unconfirmed.map(({ name }) => name) : [];
 }
 const FINAL_STATES = ['missing', 'not-partitioned', 'unauthorized'];
 const isTransient = ({ failure }) => failure !== undefined && TRANSIENT_CODES.includes(failure.code);
@@ -29968,13 +29969,12 @@ async function confirmQueues(evaluation, inputs, network) {
     const endsAt = performance.now() + ELECTION_GRACE_MS;
     let queues = inputs.queues.map(toUnchecked);
     let names = inputs.queues;
-    let nodes = evaluation.nodes.filter(model/* isReady */.i_);
+    const nodes = evaluation.nodes.filter(model/* isReady */.i_);
     for (;;) {
         const answers = await Promise.all(nodes.map((node) => lookUpQueues(node, names, inputs, network)));
         queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers.flat()], evaluation);
-        const retryable = (0,policy_queues/* findRetryable */.S2)(queues, evaluation);
-        nodes = nodes.filter((_, index) => answers[index]?.some(policy_queues/* isTransient */.dg));
-        if (retryable.length === 0 || nodes.length === 0 || performance.now() >= endsAt)
+        const retryable = (0,policy_queues/* findRetryable */.S2)(queues, answers.flat(), evaluation);
+        if (retryable.length === 0 || performance.now() >= endsAt)
             return queues;
         const hasProgressed = retryable.length < names.length;
         if (!hasProgressed)

@@ -40,19 +40,23 @@ export const hasOldNode = ({ nodes }: Evaluation): boolean =>
     [health.failure?.code, earlierNotReady?.code].includes('too-old'),
   )
 
-/** Returns the queues to look up again: the unanswered ones, unless no answer could help the verdict. */
-export function findRetryable(queues: Queue[], evaluation: Evaluation): string[] {
+/** Returns the queues to look up again, if transient errors are all that can be in the way. */
+export function findRetryable(queues: Queue[], answers: Queue[], evaluation: Evaluation): string[] {
+  const transient = new Set(answers.filter(isTransient).map(({ name }) => name))
   const unconfirmed = queues.filter(({ state }) => state !== 'partitioned')
-  const isFinal = unconfirmed.some(({ state }) => FINAL_STATES.includes(state))
-  return !isFinal && hasMajority(evaluation) ? unconfirmed.map(({ name }) => name) : []
+  const canRecover =
+    hasMajority(evaluation) &&
+    unconfirmed.every(({ name, state }) => transient.has(name) && !FINAL_STATES.includes(state))
+  return canRecover ? unconfirmed.map(({ name }) => name) : []
 }
 
+/** The answers that only elastickv gives, and that another node would repeat. */
 const FINAL_STATES: QueueState[] = ['missing', 'not-partitioned', 'unauthorized']
 
-/** Whether a lookup got a 5xx, a timeout or a reset, as when the leader has just died or frozen. */
-export const isTransient = ({ failure }: Queue): boolean =>
+const isTransient = ({ failure }: Queue): boolean =>
   failure !== undefined && TRANSIENT_CODES.includes(failure.code)
 
+/** A 5xx, a timeout or a reset, as when the leader has just died or frozen. */
 const TRANSIENT_CODES: NodeFailureCode[] = [
   'server-error',
   'response-timeout',

@@ -25,22 +25,46 @@ test.each([
     ).toEqual([{ name: 'a.fifo', state: winner }])
 })
 
+const PARTITIONED = { state: 'partitioned' }
+const failed = (state, code) => ({ state, failure: { code } })
+const NO_LEADER = failed('unavailable', 'server-error')
+const FORBIDDEN = failed('unexpected-response', 'login-required')
+
+/** Takes each queue's answers, and returns the queues to retry. */
+function retry(answersByQueue, nodes) {
+  const answers = answersByQueue.flatMap((some, n) =>
+    some.map((one) => ({ name: `q${n}`, ...one })),
+  )
+  const evaluation = verdictOf(nodes)
+  return findRetryable(mergeAnswers(answers, evaluation), answers, evaluation)
+}
+
 test.each([
-  [['partitioned', 'unavailable'], 2, 1, ['q1']],
-  [['unavailable'], 3, 2, ['q0']],
-  [['unavailable'], 2, 2, []],
-  [['unavailable'], 1, 2, []],
-  [['missing', 'unavailable'], 2, 1, []],
-  [['not-partitioned', 'no-response'], 2, 1, []],
-  [['unauthorized'], 2, 1, []],
-  [['no-response'], 2, 1, ['q0']],
-])('for queues that are %j, with %i nodes up and %i down, retry %j', (states, up, down, names) => {
+  [[[PARTITIONED, NO_LEADER], [NO_LEADER]], ['q1']],
+  [[[failed('no-response', 'response-timeout')]], ['q0']],
+  [[[failed('no-response', 'connect-failed')]], ['q0']],
+  [[[failed('no-response', 'reset')]], ['q0']],
+  [[[failed('no-response', 'proxy-upstream-error')]], ['q0']],
+  [[[FORBIDDEN, NO_LEADER]], ['q0']],
+  [[[FORBIDDEN]], []],
+  [[[failed('no-response', 'refused')]], []],
+  [[[{ state: 'missing' }, NO_LEADER], [NO_LEADER]], []],
+  [[[{ state: 'not-partitioned' }, NO_LEADER]], []],
+  [[[failed('unauthorized', 'login-required'), NO_LEADER]], []],
+])('after the answers %j, retry %j', (answers, names) => {
+  expect(retry(answers, [listed('kv1'), listed('kv2'), listed('kv3', DOWN)])).toEqual(names)
+})
+
+test.each([
+  [3, 2, ['q0']],
+  [2, 2, []],
+  [1, 2, []],
+])('with %i nodes up and %i down, retry %j', (up, down, names) => {
   const nodes = Array.from({ length: up + down }, (_, n) => listed(`kv${n}`, n < up ? {} : DOWN))
-  const queues = states.map((state, n) => ({ name: `q${n}`, state }))
-  expect(findRetryable(queues, verdictOf(nodes))).toEqual(names)
+  expect(retry([[NO_LEADER]], nodes)).toEqual(names)
 })
 
 test('a node whose Raft port still answers counts toward the quorum', () => {
   const nodes = [listed('kv1'), listed('kv2', { ...DOWN, members: membersAt('kv1', 'kv2') })]
-  expect(findRetryable([{ name: 'q0', state: 'unavailable' }], verdictOf(nodes))).toEqual(['q0'])
+  expect(retry([[NO_LEADER]], nodes)).toEqual(['q0'])
 })

@@ -107,17 +107,6 @@ test('200 queues are confirmed although the nodes reset every reused connection'
   expect(await release(cluster, addQueues(cluster, 200))).toContain('passed-with-warning')
 })
 
-test('a node that rejected the lookup is left out of the retry', async () => {
-  const cluster = await startLookupCluster(ONE_DOWN)
-  let rejections = 1
-  cluster.intercept = (node) => {
-    if (node === 'n2') return [403, 'Forbidden']
-    if (rejections-- > 0) return NO_LEADER
-  }
-  expect(await release(cluster, 'orders.fifo')).toContain('passed-with-warning')
-  expect(cluster.lookups.map(({ node }) => node).sort()).toEqual(['n1', 'n1', 'n2'])
-})
-
 test('a mistyped port does not hide an old node that discovery can find', async () => {
   const cluster = await startLookupCluster(['ready', 'ready', 'old'])
   const verdict = await poll({
