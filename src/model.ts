@@ -188,6 +188,8 @@ export interface Evaluation {
   nodes: RequiredNode[]
   discovery: DiscoveryStatus
   clusterFailure: Failure<ClusterFailureCode> | undefined
+  /** Two listed nodes that belong to separate clusters, if there are any. */
+  separateNodes: [ClusterNode, ClusterNode] | undefined
 }
 
 /** What a queue lookup found. Only the first three are definite answers. */

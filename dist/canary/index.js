@@ -26958,10 +26958,10 @@ __nccwpck_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/output/job-summary.ts
 var job_summary = __nccwpck_require__(5987);
-// EXTERNAL MODULE: ./src/report/messages/cluster.ts
-var cluster = __nccwpck_require__(7737);
 // EXTERNAL MODULE: ./src/report/messages/headline.ts
 var headline = __nccwpck_require__(9819);
+// EXTERNAL MODULE: ./src/report/messages/membership.ts
+var membership = __nccwpck_require__(6955);
 // EXTERNAL MODULE: ./src/report/messages/run.ts
 var run = __nccwpck_require__(6526);
 // EXTERNAL MODULE: ./src/report/text/english.ts
@@ -27083,9 +27083,10 @@ function describeResult(result, gate, context, timeline) {
     ];
     const common = {
         table: { rows, failingRows: [], isLogged: true },
+        warnings: (0,membership/* warnAboutPeers */.H)(gate, context),
         inputWarnings: inputs.warnings,
         timeline,
-        footer: [`timeout ${(0,numbers/* formatDuration */.a3)(inputs.timeoutMs)}`, (0,cluster/* describeMembership */.wh)(gate)],
+        footer: [`timeout ${(0,numbers/* formatDuration */.a3)(inputs.timeoutMs)}`, (0,membership/* describeMembership */.wh)(gate)],
     };
     if ((0,model/* isProven */.n)(result)) {
         const condition = `If the nodes use \`--sqsFifoPartitionMap\`, this holds for your own queues only if the map is the same on every node and puts them on the same Raft groups as ${(0,markdown/* code */.aY)(inputs.queue)}.`;
@@ -27093,7 +27094,7 @@ function describeResult(result, gate, context, timeline) {
             ...common,
             tone: 'success',
             headline: 'Passed: this cluster serves partitioned FIFO queues',
-            notes: [`${(0,cluster/* describeScope */.OI)(gate, context)} ${condition}`.trim()],
+            notes: [`${(0,membership/* describeScope */.OI)(gate, context)} ${condition}`.trim()],
             advice: [],
         };
     }
@@ -27393,8 +27394,8 @@ function truncate(text) {
 
 // EXTERNAL MODULE: ./src/output/job-summary.ts
 var job_summary = __nccwpck_require__(5987);
-// EXTERNAL MODULE: ./src/report/messages/cluster.ts
-var cluster = __nccwpck_require__(7737);
+// EXTERNAL MODULE: ./src/report/messages/cluster-failures.ts
+var cluster_failures = __nccwpck_require__(4029);
 ;// CONCATENATED MODULE: ./src/output/json.ts
 
 
@@ -27418,7 +27419,7 @@ function toJsonDocument(report, verdict, inputs) {
 }
 function listNodes({ nodes, clusterFailure }, shouldQuote) {
     const sharedFailure = nodes.every(model/* isReady */.i_) ? clusterFailure : undefined;
-    const clusterDetail = sharedFailure ? (0,cluster/* describeClusterFailure */.mY)(sharedFailure, 3) : '';
+    const clusterDetail = sharedFailure ? (0,cluster_failures/* describeClusterFailure */.m)(sharedFailure, 3) : '';
     return nodes.map((node) => {
         const { name, raftId, url, health, failure, latencyMs } = node;
         const detail = failure ? (0,node_descriptions/* describeFailure */.Ic)(failure, node, shouldQuote) : clusterDetail;
@@ -27597,7 +27598,9 @@ class Publisher {
         log.write(headline, tone);
         for (const note of notes)
             log.write(note);
-        const body = [...warnings, (0,text_markdown/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
+        const steps = (0,text_markdown/* toNumberedList */.SO)(advice);
+        const paragraphs = tone === 'failure' ? [steps, ...warnings] : [...warnings, steps];
+        const body = [...paragraphs, closing].filter(Boolean).join('\n\n');
         if (!body)
             return;
         const isAnnotationComplete = this.#canUseCommands && annotate(report, body, this.#invocation);
@@ -27778,7 +27781,7 @@ const collapse = (title, content) => `<details><summary>${title}</summary>\n\n${
 /* harmony export */   Z: () => (/* binding */ trackProgress)
 /* harmony export */ });
 /* harmony import */ var _report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7885);
-/* harmony import */ var _report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7737);
+/* harmony import */ var _report_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4029);
 /* harmony import */ var _report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9819);
 /* harmony import */ var _report_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
 /* harmony import */ var _report_messages_node_statuses_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5518);
@@ -27856,7 +27859,7 @@ function collectStates({ nodes, clusterFailure }) {
             stateWhenRemoved: 'No longer required',
         });
     if (clusterFailure) {
-        const state = `Failed (${_report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem()})`;
+        const state = `Failed (${_report_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem()})`;
         states.set('cluster', {
             name: 'Membership check',
             state,
@@ -28127,7 +28130,7 @@ var identity = __nccwpck_require__(5446);
 ;// CONCATENATED MODULE: ./src/policy/agreement.ts
 
 
-function createAgreementCheck(probed, cluster, mode) {
+function createAgreementCheck(probed, cluster, mode, hasSeparateClusters) {
     const claimedHosts = findHostsClaimedByOthers(probed, cluster);
     return (node) => {
         const members = mode === 'strict' ? node.membership.members : node.latestMembers;
@@ -28137,10 +28140,20 @@ function createAgreementCheck(probed, cluster, mode) {
         const host = (0,identity/* hostOf */.w4)(node);
         const reportsOnlyItself = idCount === 1 && members.every((member) => cluster.resolve(member) === host);
         const disagrees = mode === 'strict'
-            ? idCount < cluster.hostsById.size
+            ? idCount < cluster.hostsById.size || hasSeparateClusters
             : reportsOnlyItself && claimedHosts.has(host);
         return disagrees ? { code: 'membership-mismatch', members } : undefined;
     };
+}
+function findSeparateNodes(probed, { resolve }) {
+    const nodes = probed.filter((node) => node.isListed && node.latestMembers.some((member) => resolve(member) === (0,identity/* hostOf */.w4)(node)));
+    for (const node of nodes) {
+        const hosts = new Set(node.latestMembers.map(resolve));
+        const other = nodes.find(({ latestMembers }) => !latestMembers.some((member) => hosts.has(resolve(member))));
+        if (other)
+            return [node, other];
+    }
+    return undefined;
 }
 function findHostsClaimedByOthers(probed, cluster) {
     const claimed = new Set();
@@ -28285,7 +28298,8 @@ function evaluate(probed, mode) {
     const discovery = classifyDiscovery(probed, cluster, mode);
     const required = findRequiredNodes(probed, discovery);
     const diagnose = createDiagnosis(required, cluster);
-    const checkAgreement = createAgreementCheck(probed, cluster, mode);
+    const separateNodes = findSeparateNodes(probed, cluster);
+    const checkAgreement = createAgreementCheck(probed, cluster, mode, separateNodes !== undefined);
     const findFailure = (node) => {
         const failure = node.health.failure && diagnose(node, node.health.failure);
         const disagreement = checkAgreement(node);
@@ -28298,7 +28312,7 @@ function evaluate(probed, mode) {
         failure: findFailure(node),
     }));
     const clusterFailure = (0,policy_discovery/* checkLimits */.J)(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode);
-    return { nodes, discovery, clusterFailure };
+    return { nodes, discovery, clusterFailure, separateNodes };
 }
 function decide(evaluation, queues = []) {
     if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
@@ -30284,7 +30298,7 @@ const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 /* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2996);
 /* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4269);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3767);
-/* harmony import */ var _messages_cluster_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7737);
+/* harmony import */ var _messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4029);
 /* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
 /* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7462);
 /* harmony import */ var _messages_queues_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2599);
@@ -30327,9 +30341,9 @@ function describeGroup(nodes) {
 function adviseOnCluster({ clusterFailure }, context) {
     if (!clusterFailure)
         return [];
-    const { problem, remediation } = _messages_cluster_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code];
+    const { problem, remediation } = _messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code];
     return [
-        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .upperFirst */ .Zb)(problem())}.** ${(0,_messages_cluster_js__WEBPACK_IMPORTED_MODULE_3__/* .describeClusterFailure */ .mY)(clusterFailure)}. ${remediation(context)}`,
+        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .upperFirst */ .Zb)(problem())}.** ${(0,_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .describeClusterFailure */ .m)(clusterFailure)}. ${remediation(context)}`,
     ];
 }
 function suggestWait({ outcome, nodes }, context) {
@@ -30396,23 +30410,17 @@ function groupBy(items, keyOf) {
 
 /***/ }),
 
-/***/ 7737:
+/***/ 4029:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   OI: () => (/* binding */ describeScope),
-/* harmony export */   On: () => (/* binding */ CLUSTER_MESSAGES),
-/* harmony export */   mY: () => (/* binding */ describeClusterFailure),
-/* harmony export */   wh: () => (/* binding */ describeMembership)
+/* harmony export */   O: () => (/* binding */ CLUSTER_MESSAGES),
+/* harmony export */   m: () => (/* binding */ describeClusterFailure)
 /* harmony export */ });
-/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(182);
-/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5446);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7450);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8600);
-
-
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7450);
+/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8600);
 
 
 
@@ -30421,51 +30429,25 @@ const CLUSTER_MESSAGES = {
     'unprobed-members': {
         problem: () => 'the cluster has more members than were probed',
         detail: (members) => `Could not match every member to a probed node: ${members}`,
-        remediation: (context) => `List every member in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
+        remediation: (context) => `List every member in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
     },
     'single-node': {
         problem: () => 'the cluster may have more nodes',
         detail: () => 'Only one node is listed, and it could be a load balancer in front of others',
-        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
     'discovery-incomplete': {
         problem: () => 'discovery kept finding new members',
-        detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
-        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
+        detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
+        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
     },
     'too-many-nodes': {
-        problem: () => `the cluster exceeds the limit of ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_4__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_NODES */ .nm)} nodes`,
-        detail: () => `The Raft ports reported over ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_4__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_NODES */ .nm)} nodes, or a member list over ${_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_MEMBER_LIST_BYTES */ .fF / 2 ** 20} MiB`,
-        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} and set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+        problem: () => `the cluster exceeds the limit of ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm)} nodes`,
+        detail: () => `The Raft ports reported over ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm)} nodes, or a member list over ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_MEMBER_LIST_BYTES */ .fF / 2 ** 20} MiB`,
+        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} and set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
 };
-const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameMembers */ .PZ)(members, limit));
-function describeScope({ nodes, discovery }, context) {
-    const peers = (0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers');
-    if (discovery === 'members') {
-        const discovered = nodes.filter(({ isListed }) => !isListed);
-        const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error');
-        const pronoun = discovered.length === 1 ? 'it' : 'them';
-        return discovered.length > 0
-            ? `The cluster also reported ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
-            : '';
-    }
-    const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(_policy_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .isLoopback */ .U9);
-    return mayBeTunnel
-        ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
-        : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`;
-}
-function describeMembership({ nodes, discovery, clusterFailure }) {
-    const hasMismatch = nodes.some(({ failure }) => (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'membership');
-    if (clusterFailure || hasMismatch)
-        return 'membership check failed';
-    return {
-        members: 'membership verified',
-        'count-only': 'membership verified by count only',
-        unavailable: 'membership not verified',
-        off: 'membership check off',
-    }[discovery];
-}
+const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(members, limit));
 
 
 /***/ }),
@@ -30482,7 +30464,7 @@ function describeMembership({ nodes, discovery, clusterFailure }) {
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
-/* harmony import */ var _cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7737);
+/* harmony import */ var _cluster_failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4029);
 /* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
 
 
@@ -30514,7 +30496,7 @@ function describeMembershipProblem({ nodes, clusterFailure }) {
         return 'the nodes disagree on cluster membership';
     if (codes.includes('raft-unavailable'))
         return 'a required Raft port returned no member list';
-    return clusterFailure && _cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem();
+    return clusterFailure && _cluster_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem();
 }
 function countReady({ nodes, discovery }) {
     const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
@@ -30571,6 +30553,68 @@ function checkCredentials(context) {
     if (context.inputs.credentials)
         return `elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. ${PRESERVE_HEADERS}`;
     return `elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`${context.isCli ? '' : ', stored in two secrets'}.`;
+}
+
+
+/***/ }),
+
+/***/ 6955:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   H: () => (/* binding */ warnAboutPeers),
+/* harmony export */   OI: () => (/* binding */ describeScope),
+/* harmony export */   wh: () => (/* binding */ describeMembership)
+/* harmony export */ });
+/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
+/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8600);
+
+
+
+
+
+function describeScope({ nodes, discovery }, context) {
+    const peers = (0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers');
+    if (discovery === 'members') {
+        const discovered = nodes.filter(({ isListed }) => !isListed);
+        const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error');
+        const pronoun = discovered.length === 1 ? 'it' : 'them';
+        return discovered.length > 0
+            ? `The cluster also reported ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
+            : '';
+    }
+    const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .isLoopback */ .U9);
+    return mayBeTunnel
+        ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
+        : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`;
+}
+const warnAboutPeers = (evaluation, context) => [
+    ...warnAboutSeparateClusters(evaluation, context),
+];
+function warnAboutSeparateClusters({ nodes, separateNodes }, context) {
+    const hasFailed = nodes.some(({ failure }) => failure?.code === 'membership-mismatch');
+    if (!separateNodes || hasFailed)
+        return [];
+    return [
+        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .upperFirst */ .Zb)((0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers'))} spans separate clusters.** ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(separateNodes)} have no member in common, so neither sees the other's messages. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    ];
+}
+function describeMembership(evaluation) {
+    const { nodes, discovery, clusterFailure, separateNodes } = evaluation;
+    const hasMismatch = nodes.some(({ failure }) => (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'membership');
+    if (clusterFailure || hasMismatch)
+        return 'membership check failed';
+    if (separateNodes)
+        return 'separate clusters';
+    return {
+        members: 'membership verified',
+        'count-only': 'membership verified by count only',
+        unavailable: 'membership not verified',
+        off: 'membership check off',
+    }[discovery];
 }
 
 
@@ -31112,10 +31156,10 @@ __nccwpck_require__.d(__webpack_exports__, {
 var advice_list = __nccwpck_require__(7885);
 // EXTERNAL MODULE: ./src/report/advice-order.ts
 var advice_order = __nccwpck_require__(4269);
-// EXTERNAL MODULE: ./src/report/messages/cluster.ts
-var cluster = __nccwpck_require__(7737);
 // EXTERNAL MODULE: ./src/report/messages/headline.ts
 var headline = __nccwpck_require__(9819);
+// EXTERNAL MODULE: ./src/report/messages/membership.ts
+var membership = __nccwpck_require__(6955);
 // EXTERNAL MODULE: ./src/report/messages/queues.ts
 var queues = __nccwpck_require__(2599);
 // EXTERNAL MODULE: ./src/report/messages/run.ts
@@ -31170,8 +31214,8 @@ function describeVerdict(verdict, context, timeline) {
     return {
         tone,
         headline: (0,headline/* writeHeadline */.m)(verdict, capability),
-        notes: [(0,cluster/* describeScope */.OI)(verdict, context), (0,queues/* describeQueues */.gT)(verdict)].filter(Boolean),
-        warnings: (0,queues/* warnAboutQueues */.aT)(verdict, context),
+        notes: [(0,membership/* describeScope */.OI)(verdict, context), (0,queues/* describeQueues */.gT)(verdict)].filter(Boolean),
+        warnings: [...(0,membership/* warnAboutPeers */.H)(verdict, context), ...(0,queues/* warnAboutQueues */.aT)(verdict, context)],
         table: {
             rows: nodes.map((node) => toRow(node, tone)),
             failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),
@@ -31183,7 +31227,7 @@ function describeVerdict(verdict, context, timeline) {
         footer: [
             `timeout ${(0,numbers/* formatDuration */.a3)(timeoutMs)}`,
             ...(waitMs > 0 ? [`wait ${(0,numbers/* formatDuration */.a3)(waitMs)}`] : []),
-            (0,cluster/* describeMembership */.wh)(verdict),
+            (0,membership/* describeMembership */.wh)(verdict),
         ],
     };
 }

@@ -564,7 +564,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _output_result_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1636);
 /* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8687);
 /* harmony import */ var _probe_transport_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(1970);
-/* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(4937);
+/* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(1337);
 
 
 
@@ -1262,7 +1262,9 @@ class Publisher {
         log.write(headline, tone);
         for (const note of notes)
             log.write(note);
-        const body = [...warnings, (0,text_markdown/* toNumberedList */.SO)(advice), closing].filter(Boolean).join('\n\n');
+        const steps = (0,text_markdown/* toNumberedList */.SO)(advice);
+        const paragraphs = tone === 'failure' ? [steps, ...warnings] : [...warnings, steps];
+        const body = [...paragraphs, closing].filter(Boolean).join('\n\n');
         if (!body)
             return;
         const isAnnotationComplete = this.#canUseCommands && annotate(report, body, this.#invocation);
@@ -1387,7 +1389,7 @@ const isReady = ({ health }) => health.status === 'advertises';
 /* harmony export */   d: () => (/* binding */ toJsonDocument)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7737);
+/* harmony import */ var _report_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4029);
 /* harmony import */ var _report_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9879);
 /* harmony import */ var _report_text_markdown_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(2087);
 
@@ -1412,7 +1414,7 @@ function toJsonDocument(report, verdict, inputs) {
 }
 function listNodes({ nodes, clusterFailure }, shouldQuote) {
     const sharedFailure = nodes.every(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_) ? clusterFailure : undefined;
-    const clusterDetail = sharedFailure ? (0,_report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .describeClusterFailure */ .mY)(sharedFailure, 3) : '';
+    const clusterDetail = sharedFailure ? (0,_report_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .describeClusterFailure */ .m)(sharedFailure, 3) : '';
     return nodes.map((node) => {
         const { name, raftId, url, health, failure, latencyMs } = node;
         const detail = failure ? (0,_report_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFailure */ .Ic)(failure, node, shouldQuote) : clusterDetail;
@@ -1437,7 +1439,7 @@ function listNodes({ nodes, clusterFailure }, shouldQuote) {
 /* harmony export */   Z: () => (/* binding */ trackProgress)
 /* harmony export */ });
 /* harmony import */ var _report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7885);
-/* harmony import */ var _report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7737);
+/* harmony import */ var _report_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4029);
 /* harmony import */ var _report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9819);
 /* harmony import */ var _report_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
 /* harmony import */ var _report_messages_node_statuses_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(5518);
@@ -1515,7 +1517,7 @@ function collectStates({ nodes, clusterFailure }) {
             stateWhenRemoved: 'No longer required',
         });
     if (clusterFailure) {
-        const state = `Failed (${_report_messages_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem()})`;
+        const state = `Failed (${_report_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem()})`;
         states.set('cluster', {
             name: 'Membership check',
             state,
@@ -1805,7 +1807,7 @@ var identity = __nccwpck_require__(5446);
 ;// CONCATENATED MODULE: ./src/policy/agreement.ts
 
 
-function createAgreementCheck(probed, cluster, mode) {
+function createAgreementCheck(probed, cluster, mode, hasSeparateClusters) {
     const claimedHosts = findHostsClaimedByOthers(probed, cluster);
     return (node) => {
         const members = mode === 'strict' ? node.membership.members : node.latestMembers;
@@ -1815,10 +1817,20 @@ function createAgreementCheck(probed, cluster, mode) {
         const host = (0,identity/* hostOf */.w4)(node);
         const reportsOnlyItself = idCount === 1 && members.every((member) => cluster.resolve(member) === host);
         const disagrees = mode === 'strict'
-            ? idCount < cluster.hostsById.size
+            ? idCount < cluster.hostsById.size || hasSeparateClusters
             : reportsOnlyItself && claimedHosts.has(host);
         return disagrees ? { code: 'membership-mismatch', members } : undefined;
     };
+}
+function findSeparateNodes(probed, { resolve }) {
+    const nodes = probed.filter((node) => node.isListed && node.latestMembers.some((member) => resolve(member) === (0,identity/* hostOf */.w4)(node)));
+    for (const node of nodes) {
+        const hosts = new Set(node.latestMembers.map(resolve));
+        const other = nodes.find(({ latestMembers }) => !latestMembers.some((member) => hosts.has(resolve(member))));
+        if (other)
+            return [node, other];
+    }
+    return undefined;
 }
 function findHostsClaimedByOthers(probed, cluster) {
     const claimed = new Set();
@@ -1963,7 +1975,8 @@ function evaluate(probed, mode) {
     const discovery = classifyDiscovery(probed, cluster, mode);
     const required = findRequiredNodes(probed, discovery);
     const diagnose = createDiagnosis(required, cluster);
-    const checkAgreement = createAgreementCheck(probed, cluster, mode);
+    const separateNodes = findSeparateNodes(probed, cluster);
+    const checkAgreement = createAgreementCheck(probed, cluster, mode, separateNodes !== undefined);
     const findFailure = (node) => {
         const failure = node.health.failure && diagnose(node, node.health.failure);
         const disagreement = checkAgreement(node);
@@ -1976,7 +1989,7 @@ function evaluate(probed, mode) {
         failure: findFailure(node),
     }));
     const clusterFailure = (0,policy_discovery/* checkLimits */.J)(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode);
-    return { nodes, discovery, clusterFailure };
+    return { nodes, discovery, clusterFailure, separateNodes };
 }
 function decide(evaluation, queues = []) {
     if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
@@ -4154,7 +4167,7 @@ function findProxy(url) {
 /* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2996);
 /* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4269);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3767);
-/* harmony import */ var _messages_cluster_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7737);
+/* harmony import */ var _messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4029);
 /* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
 /* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7462);
 /* harmony import */ var _messages_queues_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8785);
@@ -4197,9 +4210,9 @@ function describeGroup(nodes) {
 function adviseOnCluster({ clusterFailure }, context) {
     if (!clusterFailure)
         return [];
-    const { problem, remediation } = _messages_cluster_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code];
+    const { problem, remediation } = _messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code];
     return [
-        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .upperFirst */ .Zb)(problem())}.** ${(0,_messages_cluster_js__WEBPACK_IMPORTED_MODULE_3__/* .describeClusterFailure */ .mY)(clusterFailure)}. ${remediation(context)}`,
+        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .upperFirst */ .Zb)(problem())}.** ${(0,_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .describeClusterFailure */ .m)(clusterFailure)}. ${remediation(context)}`,
     ];
 }
 function suggestWait({ outcome, nodes }, context) {
@@ -4266,23 +4279,17 @@ function groupBy(items, keyOf) {
 
 /***/ }),
 
-/***/ 7737:
+/***/ 4029:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   OI: () => (/* binding */ describeScope),
-/* harmony export */   On: () => (/* binding */ CLUSTER_MESSAGES),
-/* harmony export */   mY: () => (/* binding */ describeClusterFailure),
-/* harmony export */   wh: () => (/* binding */ describeMembership)
+/* harmony export */   O: () => (/* binding */ CLUSTER_MESSAGES),
+/* harmony export */   m: () => (/* binding */ describeClusterFailure)
 /* harmony export */ });
-/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(182);
-/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5446);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7450);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8600);
-
-
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7450);
+/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8600);
 
 
 
@@ -4291,51 +4298,25 @@ const CLUSTER_MESSAGES = {
     'unprobed-members': {
         problem: () => 'the cluster has more members than were probed',
         detail: (members) => `Could not match every member to a probed node: ${members}`,
-        remediation: (context) => `List every member in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
+        remediation: (context) => `List every member in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
     },
     'single-node': {
         problem: () => 'the cluster may have more nodes',
         detail: () => 'Only one node is listed, and it could be a load balancer in front of others',
-        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
     'discovery-incomplete': {
         problem: () => 'discovery kept finding new members',
-        detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
-        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
+        detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
+        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
     },
     'too-many-nodes': {
-        problem: () => `the cluster exceeds the limit of ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_4__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_NODES */ .nm)} nodes`,
-        detail: () => `The Raft ports reported over ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_4__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_NODES */ .nm)} nodes, or a member list over ${_model_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_MEMBER_LIST_BYTES */ .fF / 2 ** 20} MiB`,
-        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers')} and set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+        problem: () => `the cluster exceeds the limit of ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm)} nodes`,
+        detail: () => `The Raft ports reported over ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm)} nodes, or a member list over ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_MEMBER_LIST_BYTES */ .fF / 2 ** 20} MiB`,
+        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} and set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
 };
-const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameMembers */ .PZ)(members, limit));
-function describeScope({ nodes, discovery }, context) {
-    const peers = (0,_text_references_js__WEBPACK_IMPORTED_MODULE_3__/* .input */ .hF)(context, 'peers');
-    if (discovery === 'members') {
-        const discovered = nodes.filter(({ isListed }) => !isListed);
-        const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error');
-        const pronoun = discovered.length === 1 ? 'it' : 'them';
-        return discovered.length > 0
-            ? `The cluster also reported ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNodes */ .db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
-            : '';
-    }
-    const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(_policy_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .isLoopback */ .U9);
-    return mayBeTunnel
-        ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
-        : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`;
-}
-function describeMembership({ nodes, discovery, clusterFailure }) {
-    const hasMismatch = nodes.some(({ failure }) => (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'membership');
-    if (clusterFailure || hasMismatch)
-        return 'membership check failed';
-    return {
-        members: 'membership verified',
-        'count-only': 'membership verified by count only',
-        unavailable: 'membership not verified',
-        off: 'membership check off',
-    }[discovery];
-}
+const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(members, limit));
 
 
 /***/ }),
@@ -4352,7 +4333,7 @@ function describeMembership({ nodes, discovery, clusterFailure }) {
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
-/* harmony import */ var _cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7737);
+/* harmony import */ var _cluster_failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4029);
 /* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
 
 
@@ -4384,7 +4365,7 @@ function describeMembershipProblem({ nodes, clusterFailure }) {
         return 'the nodes disagree on cluster membership';
     if (codes.includes('raft-unavailable'))
         return 'a required Raft port returned no member list';
-    return clusterFailure && _cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem();
+    return clusterFailure && _cluster_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem();
 }
 function countReady({ nodes, discovery }) {
     const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
@@ -4967,7 +4948,7 @@ const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section}
 
 /***/ }),
 
-/***/ 4937:
+/***/ 1337:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -4981,10 +4962,65 @@ __nccwpck_require__.d(__webpack_exports__, {
 var advice_list = __nccwpck_require__(7885);
 // EXTERNAL MODULE: ./src/report/advice-order.ts
 var advice_order = __nccwpck_require__(4269);
-// EXTERNAL MODULE: ./src/report/messages/cluster.ts
-var cluster = __nccwpck_require__(7737);
 // EXTERNAL MODULE: ./src/report/messages/headline.ts
 var headline = __nccwpck_require__(9819);
+// EXTERNAL MODULE: ./src/failure-kinds.ts
+var failure_kinds = __nccwpck_require__(9139);
+// EXTERNAL MODULE: ./src/policy/identity.ts
+var identity = __nccwpck_require__(5446);
+// EXTERNAL MODULE: ./src/report/text/english.ts
+var english = __nccwpck_require__(2888);
+// EXTERNAL MODULE: ./src/report/text/names.ts
+var names = __nccwpck_require__(8472);
+// EXTERNAL MODULE: ./src/report/text/references.ts
+var references = __nccwpck_require__(8600);
+;// CONCATENATED MODULE: ./src/report/messages/membership.ts
+
+
+
+
+
+function describeScope({ nodes, discovery }, context) {
+    const peers = (0,references/* input */.hF)(context, 'peers');
+    if (discovery === 'members') {
+        const discovered = nodes.filter(({ isListed }) => !isListed);
+        const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error');
+        const pronoun = discovered.length === 1 ? 'it' : 'them';
+        return discovered.length > 0
+            ? `The cluster also reported ${(0,names/* nameNodes */.db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
+            : '';
+    }
+    const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(identity/* isLoopback */.U9);
+    return mayBeTunnel
+        ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
+        : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`;
+}
+const warnAboutPeers = (evaluation, context) => [
+    ...warnAboutSeparateClusters(evaluation, context),
+];
+function warnAboutSeparateClusters({ nodes, separateNodes }, context) {
+    const hasFailed = nodes.some(({ failure }) => failure?.code === 'membership-mismatch');
+    if (!separateNodes || hasFailed)
+        return [];
+    return [
+        `**${(0,english/* upperFirst */.Zb)((0,references/* input */.hF)(context, 'peers'))} spans separate clusters.** ${(0,names/* nameNodes */.db)(separateNodes)} have no member in common, so neither sees the other's messages. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${(0,references/* runbook */.l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    ];
+}
+function describeMembership(evaluation) {
+    const { nodes, discovery, clusterFailure, separateNodes } = evaluation;
+    const hasMismatch = nodes.some(({ failure }) => (0,failure_kinds/* kindOf */.I)(failure) === 'membership');
+    if (clusterFailure || hasMismatch)
+        return 'membership check failed';
+    if (separateNodes)
+        return 'separate clusters';
+    return {
+        members: 'membership verified',
+        'count-only': 'membership verified by count only',
+        unavailable: 'membership not verified',
+        off: 'membership check off',
+    }[discovery];
+}
+
 // EXTERNAL MODULE: ./src/report/messages/queues.ts + 1 modules
 var queues = __nccwpck_require__(8785);
 // EXTERNAL MODULE: ./src/report/messages/run.ts
@@ -4993,8 +5029,6 @@ var run = __nccwpck_require__(6526);
 var node_descriptions = __nccwpck_require__(9879);
 // EXTERNAL MODULE: ./src/report/text/markdown.ts
 var markdown = __nccwpck_require__(2087);
-// EXTERNAL MODULE: ./src/report/text/names.ts
-var names = __nccwpck_require__(8472);
 ;// CONCATENATED MODULE: ./src/report/node-table.ts
 
 
@@ -5039,8 +5073,8 @@ function describeVerdict(verdict, context, timeline) {
     return {
         tone,
         headline: (0,headline/* writeHeadline */.m)(verdict, capability),
-        notes: [(0,cluster/* describeScope */.OI)(verdict, context), (0,queues/* describeQueues */.gT)(verdict)].filter(Boolean),
-        warnings: (0,queues/* warnAboutQueues */.aT)(verdict, context),
+        notes: [describeScope(verdict, context), (0,queues/* describeQueues */.gT)(verdict)].filter(Boolean),
+        warnings: [...warnAboutPeers(verdict, context), ...(0,queues/* warnAboutQueues */.aT)(verdict, context)],
         table: {
             rows: nodes.map((node) => toRow(node, tone)),
             failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),
@@ -5052,7 +5086,7 @@ function describeVerdict(verdict, context, timeline) {
         footer: [
             `timeout ${(0,numbers/* formatDuration */.a3)(timeoutMs)}`,
             ...(waitMs > 0 ? [`wait ${(0,numbers/* formatDuration */.a3)(waitMs)}`] : []),
-            (0,cluster/* describeMembership */.wh)(verdict),
+            describeMembership(verdict),
         ],
     };
 }

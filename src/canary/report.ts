@@ -1,7 +1,7 @@
 import type { Verdict } from '../model.ts'
 import { ICONS } from '../output/job-summary.ts'
-import { describeMembership, describeScope } from '../report/messages/cluster.ts'
 import { summarize } from '../report/messages/headline.ts'
+import { describeMembership, describeScope, warnAboutPeers } from '../report/messages/membership.ts'
 import { HOW_TO_RERUN } from '../report/messages/run.ts'
 import type { Report, Row, Timeline, Tone } from '../report/report.ts'
 import { upperFirst } from '../report/text/english.ts'
@@ -75,6 +75,7 @@ export function describeResult(
   ]
   const common: Partial<Report> = {
     table: { rows, failingRows: [], isLogged: true },
+    warnings: warnAboutPeers(gate, context),
     inputWarnings: inputs.warnings,
     timeline,
     footer: [`timeout ${formatDuration(inputs.timeoutMs)}`, describeMembership(gate)],

@@ -1,5 +1,5 @@
 import { formatAddress, type Inputs, isReady, type Verdict } from '../model.ts'
-import { describeClusterFailure } from '../report/messages/cluster.ts'
+import { describeClusterFailure } from '../report/messages/cluster-failures.ts'
 import { describeFailure } from '../report/messages/node-descriptions.ts'
 import type { Report } from '../report/report.ts'
 import { toPlainText } from '../report/text/markdown.ts'

@@ -1,6 +1,6 @@
 import type { Context, Verdict } from '../model.ts'
 import { advise } from '../report/advice-list.ts'
-import { CLUSTER_MESSAGES } from '../report/messages/cluster.ts'
+import { CLUSTER_MESSAGES } from '../report/messages/cluster-failures.ts'
 import { summarize } from '../report/messages/headline.ts'
 import { statusOf } from '../report/messages/node-descriptions.ts'
 import { STATUS } from '../report/messages/node-statuses.ts'

@@ -117,7 +117,10 @@ export class Publisher {
     log.write(headline, tone) // The log doesn't show an annotation's title.
     for (const note of notes) log.write(note)
 
-    const body = [...warnings, toNumberedList(advice), closing].filter(Boolean).join('\n\n')
+    // What fails the step comes first.
+    const steps = toNumberedList(advice)
+    const paragraphs = tone === 'failure' ? [steps, ...warnings] : [...warnings, steps]
+    const body = [...paragraphs, closing].filter(Boolean).join('\n\n')
     if (!body) return
     const isAnnotationComplete = this.#canUseCommands && annotate(report, body, this.#invocation)
     if (!isAnnotationComplete) log.write(`\n${body}`)

@@ -10,6 +10,7 @@ export function createAgreementCheck(
   probed: Observation[],
   cluster: ClusterMembers,
   mode: RaftMode,
+  hasSeparateClusters: boolean,
 ): (node: Observation) => Failure | undefined {
   const claimedHosts = findHostsClaimedByOthers(probed, cluster)
 
@@ -24,10 +25,29 @@ export function createAgreementCheck(
       idCount === 1 && members.every((member) => cluster.resolve(member) === host)
     const disagrees =
       mode === 'strict'
-        ? idCount < cluster.hostsById.size
+        ? idCount < cluster.hostsById.size || hasSeparateClusters
         : reportsOnlyItself && claimedHosts.has(host)
     return disagrees ? { code: 'membership-mismatch', members } : undefined
   }
+}
+
+/** Finds two listed nodes that each report themselves as a member, but share no member's host. */
+export function findSeparateNodes(
+  probed: Observation[],
+  { resolve }: ClusterMembers,
+): [Observation, Observation] | undefined {
+  const nodes = probed.filter(
+    (node) =>
+      node.isListed && node.latestMembers.some((member) => resolve(member) === hostOf(node)),
+  )
+  for (const node of nodes) {
+    const hosts = new Set(node.latestMembers.map(resolve))
+    const other = nodes.find(
+      ({ latestMembers }) => !latestMembers.some((member) => hosts.has(resolve(member))),
+    )
+    if (other) return [node, other]
+  }
+  return undefined
 }
 
 /** Compares hosts rather than Raft IDs, because two clusters in one list can share IDs. */

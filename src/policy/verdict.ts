@@ -7,7 +7,7 @@ import type {
   RaftMode,
   Verdict,
 } from '../model.ts'
-import { createAgreementCheck } from './agreement.ts'
+import { createAgreementCheck, findSeparateNodes } from './agreement.ts'
 import { checkCoverage } from './coverage.ts'
 import { createDiagnosis } from './diagnosis.ts'
 import { checkLimits } from './discovery.ts'
@@ -22,7 +22,8 @@ export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {
   const required = findRequiredNodes(probed, discovery)
 
   const diagnose = createDiagnosis(required, cluster)
-  const checkAgreement = createAgreementCheck(probed, cluster, mode)
+  const separateNodes = findSeparateNodes(probed, cluster)
+  const checkAgreement = createAgreementCheck(probed, cluster, mode, separateNodes !== undefined)
   const findFailure = (node: Observation) => {
     const failure = node.health.failure && diagnose(node, node.health.failure)
     // A split cluster takes priority: neither `queues` nor advice to upgrade is safe for it.
@@ -38,7 +39,7 @@ export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {
 
   const clusterFailure =
     checkLimits(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode)
-  return { nodes, discovery, clusterFailure }
+  return { nodes, discovery, clusterFailure, separateNodes }
 }
 
 /**

@@ -1,8 +1,8 @@
 import type { Context, Verdict } from '../model.ts'
 import { advise } from './advice-list.ts'
 import { sortFailing } from './advice-order.ts'
-import { describeMembership, describeScope } from './messages/cluster.ts'
 import { summarize, writeHeadline } from './messages/headline.ts'
+import { describeMembership, describeScope, warnAboutPeers } from './messages/membership.ts'
 import { describeQueues, warnAboutQueues } from './messages/queues.ts'
 import { CANCELED, HOW_TO_RERUN } from './messages/run.ts'
 import { toRow } from './node-table.ts'
@@ -24,7 +24,7 @@ export function describeVerdict(verdict: Verdict, context: Context, timeline?: T
     tone,
     headline: writeHeadline(verdict, capability),
     notes: [describeScope(verdict, context), describeQueues(verdict)].filter(Boolean),
-    warnings: warnAboutQueues(verdict, context),
+    warnings: [...warnAboutPeers(verdict, context), ...warnAboutQueues(verdict, context)],
     table: {
       rows: nodes.map((node) => toRow(node, tone)),
       failingRows: sortFailing(nodes).map((node) => toRow(node, tone)),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { advise } from '../../src/report/advice-list.ts'
-import { CLUSTER_MESSAGES } from '../../src/report/messages/cluster.ts'
+import { CLUSTER_MESSAGES } from '../../src/report/messages/cluster-failures.ts'
 import { REMEDIATIONS } from '../../src/report/messages/node-remediations.ts'
 import { contextOf } from '../builders/inputs.ts'
 import { DOWN, failing, listed, membersAt, OLD, verdictOf } from '../builders/nodes.ts'

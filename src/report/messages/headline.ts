@@ -3,7 +3,7 @@ import { sortFailing } from '../advice-order.ts'
 import { groupBy } from '../group-by.ts'
 import { joinItems } from '../text/english.ts'
 import { nameNode } from '../text/names.ts'
-import { CLUSTER_MESSAGES } from './cluster.ts'
+import { CLUSTER_MESSAGES } from './cluster-failures.ts'
 import { statusOf } from './node-descriptions.ts'
 
 /** States the result in one line, such as "Failed: 2 of 3 nodes ready for … (1 down)". */

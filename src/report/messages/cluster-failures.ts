@@ -1,14 +1,12 @@
-import { type ClusterFailureCode, kindOf } from '../../failure-kinds.ts'
+import type { ClusterFailureCode } from '../../failure-kinds.ts'
 import {
   type Context,
-  type Evaluation,
   type Failure,
   MAX_MEMBER_LIST_BYTES,
   MAX_NODES,
   MAX_WAVES,
 } from '../../model.ts'
-import { isLoopback } from '../../policy/identity.ts'
-import { nameMembers, nameNodes } from '../text/names.ts'
+import { nameMembers } from '../text/names.ts'
 import { formatCount } from '../text/numbers.ts'
 import { input } from '../text/references.ts'
 
@@ -54,32 +52,3 @@ export const describeClusterFailure = (
   { code, members = [] }: Failure<ClusterFailureCode>,
   limit?: number,
 ): string => CLUSTER_MESSAGES[code].detail(nameMembers(members, limit))
-
-/** A neutral remark for when discovery didn't verify the list, or found nodes missing from it. */
-export function describeScope({ nodes, discovery }: Evaluation, context: Context): string {
-  const peers = input(context, 'peers')
-  if (discovery === 'members') {
-    const discovered = nodes.filter(({ isListed }) => !isListed)
-    const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error')
-    const pronoun = discovered.length === 1 ? 'it' : 'them'
-    return discovered.length > 0
-      ? `The cluster also reported ${nameNodes(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
-      : ''
-  }
-  const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(isLoopback)
-  return mayBeTunnel
-    ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
-    : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`
-}
-
-/** The state of the membership check, for the footer. */
-export function describeMembership({ nodes, discovery, clusterFailure }: Evaluation): string {
-  const hasMismatch = nodes.some(({ failure }) => kindOf(failure) === 'membership')
-  if (clusterFailure || hasMismatch) return 'membership check failed'
-  return {
-    members: 'membership verified',
-    'count-only': 'membership verified by count only',
-    unavailable: 'membership not verified',
-    off: 'membership check off',
-  }[discovery]
-}

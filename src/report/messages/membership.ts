@@ -1,0 +1,53 @@
+import { kindOf } from '../../failure-kinds.ts'
+import type { Context, Evaluation } from '../../model.ts'
+import { isLoopback } from '../../policy/identity.ts'
+import { upperFirst } from '../text/english.ts'
+import { nameNodes } from '../text/names.ts'
+import { input, runbook } from '../text/references.ts'
+
+/** A neutral remark for when discovery didn't verify the list, or found nodes missing from it. */
+export function describeScope({ nodes, discovery }: Evaluation, context: Context): string {
+  const peers = input(context, 'peers')
+  if (discovery === 'members') {
+    const discovered = nodes.filter(({ isListed }) => !isListed)
+    const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error')
+    const pronoun = discovered.length === 1 ? 'it' : 'them'
+    return discovered.length > 0
+      ? `The cluster also reported ${nameNodes(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
+      : ''
+  }
+  const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(isLoopback)
+  return mayBeTunnel
+    ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
+    : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`
+}
+
+/** Warns if `peers` is not one cluster with one entry per node, unless that already fails the gate. */
+export const warnAboutPeers = (evaluation: Evaluation, context: Context): string[] => [
+  ...warnAboutSeparateClusters(evaluation, context),
+]
+
+function warnAboutSeparateClusters(
+  { nodes, separateNodes }: Evaluation,
+  context: Context,
+): string[] {
+  const hasFailed = nodes.some(({ failure }) => failure?.code === 'membership-mismatch')
+  if (!separateNodes || hasFailed) return []
+  return [
+    `**${upperFirst(input(context, 'peers'))} spans separate clusters.** ${nameNodes(separateNodes)} have no member in common, so neither sees the other's messages. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
+  ]
+}
+
+/** The state of the membership check, for the footer. */
+export function describeMembership(evaluation: Evaluation): string {
+  const { nodes, discovery, clusterFailure, separateNodes } = evaluation
+  const hasMismatch = nodes.some(({ failure }) => kindOf(failure) === 'membership')
+  if (clusterFailure || hasMismatch) return 'membership check failed'
+  if (separateNodes) return 'separate clusters'
+  return {
+    members: 'membership verified',
+    'count-only': 'membership verified by count only',
+    unavailable: 'membership not verified',
+    off: 'membership check off',
+  }[discovery]
+}
