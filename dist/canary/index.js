@@ -30460,12 +30460,14 @@ const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAG
 /* harmony export */   m: () => (/* binding */ writeHeadline)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4269);
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
-/* harmony import */ var _cluster_failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4029);
-/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
+/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
+/* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4269);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3767);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8472);
+/* harmony import */ var _cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4029);
+/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
+
 
 
 
@@ -30476,13 +30478,13 @@ const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAG
 function writeHeadline(verdict, capability) {
     if (verdict.outcome !== 'passed-with-warning')
         return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`;
-    const outages = groupByStatus(verdict.nodes).map((group) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(group.map(_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et), 2)} ${(0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).predicate(group.length)}`);
-    return `Passed with a warning: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(outages)}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`;
+    const outages = groupByStatus(verdict.nodes).map((group) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .joinItems */ .Vp)(group.map(_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNode */ .et), 2)} ${(0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(group[0]).predicate(group.length)}`);
+    return `Passed with a warning: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .joinItems */ .Vp)(outages)}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`;
 }
 function summarize(verdict, capability) {
-    const { nodes } = verdict;
+    const nodes = findDistinct(verdict.nodes);
     const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``;
-    const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).count(group.length));
+    const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(group[0]).count(group.length));
     const problem = describeMembershipProblem(verdict);
     return [
         `${countReady(verdict)} for ${purpose}`,
@@ -30496,15 +30498,19 @@ function describeMembershipProblem({ nodes, clusterFailure }) {
         return 'the nodes disagree on cluster membership';
     if (codes.includes('raft-unavailable'))
         return 'a required Raft port returned no member list';
-    return clusterFailure && _cluster_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem();
+    return clusterFailure && _cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem();
 }
-function countReady({ nodes, discovery }) {
+function countReady(verdict) {
+    const nodes = findDistinct(verdict.nodes);
     const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
-    const noun = `${discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`;
+    const noun = `${verdict.discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`;
     return `${readyCount} of ${nodes.length} ${noun} ${readyCount === 0 ? 'confirmed ready' : 'ready'}`;
 }
+function findDistinct(nodes) {
+    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)(nodes, _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointOf */ .X5).values()].map((entries) => entries.find((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node)) ?? entries[0]);
+}
 const groupByStatus = (nodes) => [
-    ...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(nodes), (node) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label).values(),
+    ...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(nodes), (node) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(node).label).values(),
 ];
 
 
@@ -30568,9 +30574,13 @@ function checkCredentials(context) {
 /* harmony export */ });
 /* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
 /* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2888);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(3767);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2087);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
 /* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8600);
+
+
 
 
 
@@ -30593,13 +30603,24 @@ function describeScope({ nodes, discovery }, context) {
 }
 const warnAboutPeers = (evaluation, context) => [
     ...warnAboutSeparateClusters(evaluation, context),
+    ...warnAboutAliases(evaluation, context),
 ];
+function warnAboutAliases({ nodes }, context) {
+    const listed = nodes.filter(({ isListed }) => isListed);
+    const [aliases, ...others] = [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(listed, _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointOf */ .X5).values()].filter((group) => group.length > 1);
+    if (!aliases)
+        return [];
+    const more = others.length > 0 ? ` ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(others.flat())} share addresses too.` : '';
+    return [
+        `**A node may be missing.** ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(aliases)} resolve to the same address, ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .code */ .aY)((0,_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .hostOf */ .w4)(aliases[0]))}, so they count as one node.${more} Check their DNS records, and their spelling in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers')}.`,
+    ];
+}
 function warnAboutSeparateClusters({ nodes, separateNodes }, context) {
     const hasFailed = nodes.some(({ failure }) => failure?.code === 'membership-mismatch');
     if (!separateNodes || hasFailed)
         return [];
     return [
-        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .upperFirst */ .Zb)((0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers'))} spans separate clusters.** ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(separateNodes)} have no member in common, so neither sees the other's messages. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .upperFirst */ .Zb)((0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers'))} spans separate clusters.** ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(separateNodes)} have no member in common, so neither sees the other's messages. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     ];
 }
 function describeMembership(evaluation) {

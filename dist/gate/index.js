@@ -4329,12 +4329,14 @@ const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAG
 /* harmony export */   m: () => (/* binding */ writeHeadline)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4269);
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
-/* harmony import */ var _cluster_failures_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4029);
-/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
+/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
+/* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4269);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3767);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8472);
+/* harmony import */ var _cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4029);
+/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
+
 
 
 
@@ -4345,13 +4347,13 @@ const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAG
 function writeHeadline(verdict, capability) {
     if (verdict.outcome !== 'passed-with-warning')
         return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`;
-    const outages = groupByStatus(verdict.nodes).map((group) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(group.map(_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et), 2)} ${(0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).predicate(group.length)}`);
-    return `Passed with a warning: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .joinItems */ .Vp)(outages)}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`;
+    const outages = groupByStatus(verdict.nodes).map((group) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .joinItems */ .Vp)(group.map(_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNode */ .et), 2)} ${(0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(group[0]).predicate(group.length)}`);
+    return `Passed with a warning: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .joinItems */ .Vp)(outages)}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`;
 }
 function summarize(verdict, capability) {
-    const { nodes } = verdict;
+    const nodes = findDistinct(verdict.nodes);
     const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``;
-    const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(group[0]).count(group.length));
+    const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(group[0]).count(group.length));
     const problem = describeMembershipProblem(verdict);
     return [
         `${countReady(verdict)} for ${purpose}`,
@@ -4365,15 +4367,19 @@ function describeMembershipProblem({ nodes, clusterFailure }) {
         return 'the nodes disagree on cluster membership';
     if (codes.includes('raft-unavailable'))
         return 'a required Raft port returned no member list';
-    return clusterFailure && _cluster_failures_js__WEBPACK_IMPORTED_MODULE_2__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem();
+    return clusterFailure && _cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem();
 }
-function countReady({ nodes, discovery }) {
+function countReady(verdict) {
+    const nodes = findDistinct(verdict.nodes);
     const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
-    const noun = `${discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`;
+    const noun = `${verdict.discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`;
     return `${readyCount} of ${nodes.length} ${noun} ${readyCount === 0 ? 'confirmed ready' : 'ready'}`;
 }
+function findDistinct(nodes) {
+    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)(nodes, _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointOf */ .X5).values()].map((entries) => entries.find((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node)) ?? entries[0]);
+}
 const groupByStatus = (nodes) => [
-    ...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_1__/* .sortFailing */ .j)(nodes), (node) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .statusOf */ .c2)(node).label).values(),
+    ...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(nodes), (node) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(node).label).values(),
 ];
 
 
@@ -4968,13 +4974,19 @@ var headline = __nccwpck_require__(9819);
 var failure_kinds = __nccwpck_require__(9139);
 // EXTERNAL MODULE: ./src/policy/identity.ts
 var identity = __nccwpck_require__(5446);
+// EXTERNAL MODULE: ./src/report/group-by.ts
+var group_by = __nccwpck_require__(3767);
 // EXTERNAL MODULE: ./src/report/text/english.ts
 var english = __nccwpck_require__(2888);
+// EXTERNAL MODULE: ./src/report/text/markdown.ts
+var markdown = __nccwpck_require__(2087);
 // EXTERNAL MODULE: ./src/report/text/names.ts
 var names = __nccwpck_require__(8472);
 // EXTERNAL MODULE: ./src/report/text/references.ts
 var references = __nccwpck_require__(8600);
 ;// CONCATENATED MODULE: ./src/report/messages/membership.ts
+
+
 
 
 
@@ -4997,7 +5009,18 @@ function describeScope({ nodes, discovery }, context) {
 }
 const warnAboutPeers = (evaluation, context) => [
     ...warnAboutSeparateClusters(evaluation, context),
+    ...warnAboutAliases(evaluation, context),
 ];
+function warnAboutAliases({ nodes }, context) {
+    const listed = nodes.filter(({ isListed }) => isListed);
+    const [aliases, ...others] = [...(0,group_by/* groupBy */.$)(listed, identity/* endpointOf */.X5).values()].filter((group) => group.length > 1);
+    if (!aliases)
+        return [];
+    const more = others.length > 0 ? ` ${(0,names/* nameNodes */.db)(others.flat())} share addresses too.` : '';
+    return [
+        `**A node may be missing.** ${(0,names/* nameNodes */.db)(aliases)} resolve to the same address, ${(0,markdown/* code */.aY)((0,identity/* hostOf */.w4)(aliases[0]))}, so they count as one node.${more} Check their DNS records, and their spelling in ${(0,references/* input */.hF)(context, 'peers')}.`,
+    ];
+}
 function warnAboutSeparateClusters({ nodes, separateNodes }, context) {
     const hasFailed = nodes.some(({ failure }) => failure?.code === 'membership-mismatch');
     if (!separateNodes || hasFailed)
@@ -5027,8 +5050,6 @@ var queues = __nccwpck_require__(8785);
 var run = __nccwpck_require__(6526);
 // EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
 var node_descriptions = __nccwpck_require__(9879);
-// EXTERNAL MODULE: ./src/report/text/markdown.ts
-var markdown = __nccwpck_require__(2087);
 ;// CONCATENATED MODULE: ./src/report/node-table.ts
 
 

@@ -57,3 +57,43 @@ test.each([
 ])('%s is not taken for separate clusters', (_, nodes) => {
   expect(check(nodes)).toMatchObject({ outcome: 'passed', warnings: [] })
 })
+
+const at = (address, changes) => listed(address, { resolvedAddress: '10.0.0.2', ...changes })
+
+test('two names for one address count once, with a warning that names both', () => {
+  expect(check([listed('kv1'), at('kv2'), at('kv3')])).toMatchObject({
+    outcome: 'passed',
+    nodes: { length: 3 },
+    headline: expect.stringContaining('2 of 2'),
+    warnings: [expect.stringMatching(/may be missing.*kv2.*kv3.*10\.0\.0\.2/)],
+  })
+})
+
+test.each([
+  [{}, DOWN],
+  [DOWN, {}],
+])('a failing name is never merged away (%#)', (second, third) => {
+  expect(check([listed('kv1'), at('kv2', second), at('kv3', third)])).toMatchObject({
+    outcome: 'failed',
+    headline: expect.stringMatching(/1 of 2 .*1 down/),
+  })
+})
+
+test('two names for a lone node still fail', () => {
+  expect(check([at('kv2'), at('kv3')])).toMatchObject({
+    outcome: 'failed',
+    warnings: { length: 1 },
+  })
+})
+
+test.each([
+  ['https://kv1:9324', 'https://kv2:9324'],
+  ['http://lb:9324/kv1', 'http://lb:9324/kv2'],
+  ['http://kv1', 'http://kv2'],
+  ['kv1:9324', 'kv2:9325'],
+])('%s and %s are separate nodes, even at one address', (...addresses) => {
+  expect(check(addresses.map((address) => at(address)))).toMatchObject({
+    headline: expect.stringContaining('2 of 2'),
+    warnings: [],
+  })
+})

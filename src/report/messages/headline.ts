@@ -1,4 +1,5 @@
 import { isReady, type RequiredNode, type Verdict } from '../../model.ts'
+import { endpointOf } from '../../policy/identity.ts'
 import { sortFailing } from '../advice-order.ts'
 import { groupBy } from '../group-by.ts'
 import { joinItems } from '../text/english.ts'
@@ -19,7 +20,7 @@ export function writeHeadline(verdict: Verdict, capability: string): string {
 
 /** Sums up a poll, such as "1 of 3 nodes ready for partitioned FIFO queues (1 down, 1 too old)". */
 export function summarize(verdict: Verdict, capability: string): string {
-  const { nodes } = verdict
+  const nodes = findDistinct(verdict.nodes)
   const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``
   const counts = groupByStatus(nodes.filter((node) => !isReady(node))).map((group) =>
     statusOf(group[0]).count(group.length),
@@ -39,11 +40,19 @@ function describeMembershipProblem({ nodes, clusterFailure }: Verdict): string |
   return clusterFailure && CLUSTER_MESSAGES[clusterFailure.code].problem()
 }
 
-function countReady({ nodes, discovery }: Verdict): string {
+function countReady(verdict: Verdict): string {
+  const nodes = findDistinct(verdict.nodes)
   const readyCount = nodes.filter(isReady).length
-  const noun = `${discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`
+  const noun = `${verdict.discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`
   // A node that could not be reached may well be ready, so don't claim that none is.
   return `${readyCount} of ${nodes.length} ${noun} ${readyCount === 0 ? 'confirmed ready' : 'ready'}`
+}
+
+/** Keeps one entry for each node that has several names. A failing entry always wins. */
+function findDistinct(nodes: RequiredNode[]): RequiredNode[] {
+  return [...groupBy(nodes, endpointOf).values()].map(
+    (entries) => entries.find((node) => !isReady(node)) ?? entries[0],
+  )
 }
 
 const groupByStatus = (nodes: RequiredNode[]) => [

@@ -1,7 +1,9 @@
 import { kindOf } from '../../failure-kinds.ts'
 import type { Context, Evaluation } from '../../model.ts'
-import { isLoopback } from '../../policy/identity.ts'
+import { endpointOf, hostOf, isLoopback } from '../../policy/identity.ts'
+import { groupBy } from '../group-by.ts'
 import { upperFirst } from '../text/english.ts'
+import { code } from '../text/markdown.ts'
 import { nameNodes } from '../text/names.ts'
 import { input, runbook } from '../text/references.ts'
 
@@ -22,10 +24,23 @@ export function describeScope({ nodes, discovery }: Evaluation, context: Context
     : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`
 }
 
-/** Warns if `peers` is not one cluster with one entry per node, unless that already fails the gate. */
+/** Warns if `peers` is not one cluster with one entry per node. */
 export const warnAboutPeers = (evaluation: Evaluation, context: Context): string[] => [
   ...warnAboutSeparateClusters(evaluation, context),
+  ...warnAboutAliases(evaluation, context),
 ]
+
+function warnAboutAliases({ nodes }: Evaluation, context: Context): string[] {
+  const listed = nodes.filter(({ isListed }) => isListed)
+  const [aliases, ...others] = [...groupBy(listed, endpointOf).values()].filter(
+    (group) => group.length > 1,
+  )
+  if (!aliases) return []
+  const more = others.length > 0 ? ` ${nameNodes(others.flat())} share addresses too.` : ''
+  return [
+    `**A node may be missing.** ${nameNodes(aliases)} resolve to the same address, ${code(hostOf(aliases[0]))}, so they count as one node.${more} Check their DNS records, and their spelling in ${input(context, 'peers')}.`,
+  ]
+}
 
 function warnAboutSeparateClusters(
   { nodes, separateNodes }: Evaluation,
