@@ -4301,8 +4301,8 @@ const CLUSTER_MESSAGES = {
         remediation: (context) => `List every member in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
     },
     'single-node': {
-        problem: () => 'the cluster may have more nodes',
-        detail: () => 'Only one node is listed, and it could be a load balancer in front of others',
+        problem: () => 'only one node is listed, and there may be more',
+        detail: () => 'A lone address could be a load balancer in front of other nodes',
         remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
     'discovery-incomplete': {
@@ -4355,10 +4355,12 @@ function summarize(verdict, capability) {
     const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``;
     const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(group[0]).count(group.length));
     const problem = describeMembershipProblem(verdict);
+    if (problem && counts.length === 0)
+        return `${problem} (${countReady(verdict)})`;
     return [
         `${countReady(verdict)} for ${purpose}`,
         counts.length > 0 ? ` (${counts.join(', ')})` : '',
-        problem ? `, ${counts.length > 0 ? 'and' : 'but'} ${problem}` : '',
+        problem ? `, and ${problem}` : '',
     ].join('');
 }
 function describeMembershipProblem({ nodes, clusterFailure }) {
@@ -4992,7 +4994,7 @@ var references = __nccwpck_require__(8600);
 
 
 
-function describeScope({ nodes, discovery }, context) {
+function describeScope({ outcome, nodes, discovery }, context) {
     const peers = (0,references/* input */.hF)(context, 'peers');
     if (discovery === 'members') {
         const discovered = nodes.filter(({ isListed }) => !isListed);
@@ -5002,6 +5004,8 @@ function describeScope({ nodes, discovery }, context) {
             ? `The cluster also reported ${(0,names/* nameNodes */.db)(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
             : '';
     }
+    if (outcome === 'failed')
+        return '';
     const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(identity/* isLoopback */.U9);
     return mayBeTunnel
         ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'

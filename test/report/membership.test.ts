@@ -97,3 +97,13 @@ test.each([
     warnings: [],
   })
 })
+
+test('if every node is ready and the step fails, the headline leads with the cause', () => {
+  expect(check([listed('kv1')]).headline).toMatch(/^Failed: only one node/)
+  expect(check([listed('kv1'), listed('kv2')], 'strict').headline).toMatch(/^Failed: \D+Raft port/)
+})
+
+test('only a pass says that only the listed nodes were checked', () => {
+  expect(check([listed('kv1'), listed('kv2')]).notes).toEqual([expect.stringMatching(/^Only/)])
+  expect(check([listed('kv1'), listed('kv2', DOWN)]).notes).toEqual([])
+})

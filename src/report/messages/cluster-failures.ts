@@ -26,8 +26,8 @@ export const CLUSTER_MESSAGES: Record<ClusterFailureCode, ClusterMessage> = {
       `List every member in ${input(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
   },
   'single-node': {
-    problem: () => 'the cluster may have more nodes',
-    detail: () => 'Only one node is listed, and it could be a load balancer in front of others',
+    problem: () => 'only one node is listed, and there may be more',
+    detail: () => 'A lone address could be a load balancer in front of other nodes',
     remediation: (context) =>
       `List every node in ${input(context, 'peers')}. If the cluster really has just one, set ${input(context, 'raft-port', 'none')}.`,
   },

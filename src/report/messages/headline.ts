@@ -26,10 +26,12 @@ export function summarize(verdict: Verdict, capability: string): string {
     statusOf(group[0]).count(group.length),
   )
   const problem = describeMembershipProblem(verdict)
+  // Above an all-green table, the count alone would read like a pass.
+  if (problem && counts.length === 0) return `${problem} (${countReady(verdict)})`
   return [
     `${countReady(verdict)} for ${purpose}`,
     counts.length > 0 ? ` (${counts.join(', ')})` : '',
-    problem ? `, ${counts.length > 0 ? 'and' : 'but'} ${problem}` : '',
+    problem ? `, and ${problem}` : '',
   ].join('')
 }
 

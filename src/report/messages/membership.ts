@@ -1,5 +1,5 @@
 import { kindOf } from '../../failure-kinds.ts'
-import type { Context, Evaluation } from '../../model.ts'
+import type { Context, Evaluation, Verdict } from '../../model.ts'
 import { endpointOf, hostOf, isLoopback } from '../../policy/identity.ts'
 import { groupBy } from '../group-by.ts'
 import { upperFirst } from '../text/english.ts'
@@ -7,8 +7,8 @@ import { code } from '../text/markdown.ts'
 import { nameNodes } from '../text/names.ts'
 import { input, runbook } from '../text/references.ts'
 
-/** A neutral remark for when discovery didn't verify the list, or found nodes missing from it. */
-export function describeScope({ nodes, discovery }: Evaluation, context: Context): string {
+/** A neutral remark for when discovery found nodes missing from the list, or didn't verify a pass. */
+export function describeScope({ outcome, nodes, discovery }: Verdict, context: Context): string {
   const peers = input(context, 'peers')
   if (discovery === 'members') {
     const discovered = nodes.filter(({ isListed }) => !isListed)
@@ -18,6 +18,7 @@ export function describeScope({ nodes, discovery }: Evaluation, context: Context
       ? `The cluster also reported ${nameNodes(discovered)}. Add ${pronoun} to ${peers} so the gate doesn't depend on discovery${hasUnresolved ? ', replacing any misspelled entry' : ''}.`
       : ''
   }
+  if (outcome === 'failed') return ''
   const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(isLoopback)
   return mayBeTunnel
     ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
