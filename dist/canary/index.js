@@ -27004,13 +27004,14 @@ function describeFailure(failure, { queue }) {
                 : `${node} failed: ${evidence}`;
     }
 }
+const FLAG_CHANGE = 'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.';
 const queueCreationRunbook = (context) => (0,references/* runbook */.l7)(context, 'elastickv-refuses-to-create-the-queue');
 const checkPartitionMap = (context) => `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${(0,references/* runbook */.l7)(context, 'a-queue-loses-or-repeats-messages')}`;
 const REMEDIATIONS = {
     'no-leader': (context) => `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${queueCreationRunbook(context)}`,
-    'leader-not-mapped': (context) => `This node can't forward SQS calls to the leader, so your own clients will fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or lacks the leader. ${node_remediations/* FLAG_CHANGE */.ID} ${queueCreationRunbook(context)}`,
+    'leader-not-mapped': (context) => `This node can't forward SQS calls to the leader, so your own clients will fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or lacks the leader. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
     'peer-not-ready': (context) => `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${queueCreationRunbook(context)}`,
-    'queue-not-mapped': (context) => `Check whether \`--sqsFifoPartitionMap\` has an entry for ${(0,markdown/* code */.aY)(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${node_remediations/* FLAG_CHANGE */.ID} ${queueCreationRunbook(context)}`,
+    'queue-not-mapped': (context) => `Check whether \`--sqsFifoPartitionMap\` has an entry for ${(0,markdown/* code */.aY)(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
     'too-old': (context) => `The leader is too old, even though it advertises the capability. ${(0,node_remediations/* adviseUpgrade */.pt)(context)}`,
     unauthorized: ({ inputs }) => inputs.credentials
         ? `elastickv rejected the credentials. Compare \`access-key-id\` and \`secret-access-key\` with its \`--sqsCredentialsFile\`. ${lookup_remediations/* PRESERVE_HEADERS */.Qf}`
@@ -30319,24 +30320,28 @@ const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 
 
 function advise(verdict, context) {
-    const queuesAtRisk = (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict.queues, verdict);
-    const byCode = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(verdict.nodes), ({ failure }) => failure?.code);
     return [
-        ...[...byCode].flatMap(([code, nodes]) => code ? `${describeGroup(nodes)} ${_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__/* .REMEDIATIONS */ .bs[code](context, nodes, queuesAtRisk)}` : []),
+        ...adviseOnNodes(verdict, context),
         ...adviseOnCluster(verdict, context),
         ...(0,_messages_queues_js__WEBPACK_IMPORTED_MODULE_6__/* .explainQueues */ .ai)(verdict, context),
         ...suggestWait(verdict, context),
     ];
 }
-function describeGroup(nodes) {
-    const groups = [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)(nodes, (node) => (0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(node).label + (0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .detailOf */ .Rw)(node)).values()];
-    const sentences = groups.slice(0, 3).map((group) => {
-        const [first] = group;
-        return `**${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_8__/* .nameNodes */ .db)(group)} ${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(first).predicate(group.length)}.** ${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .detailOf */ .Rw)(first)}.`;
-    });
-    if (groups.length > 3)
-        sentences.push('The table shows more nodes with this failure.');
-    return sentences.join(' ');
+function adviseOnNodes(verdict, context) {
+    const queuesAtRisk = (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict.queues, verdict);
+    const byStep = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(verdict.nodes), ({ failure }) => failure && _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__/* .REMEDIATIONS */ .bs[failure.code]);
+    return [...byStep].map(([remediation, nodes]) => [
+        `**${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeStates */ .k_)(nodes)}.**`,
+        ...describeObservations(nodes.filter(_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__/* .needsDetail */ .t1)),
+        remediation?.(context, nodes, queuesAtRisk),
+    ].join(' '));
+}
+function describeObservations(nodes) {
+    const groups = [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)(nodes, _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .detailOf */ .Rw)];
+    if (groups.length === 1)
+        return groups.map(([detail]) => `${detail}.`);
+    const sentences = groups.map(([detail, group]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_8__/* .nameNodes */ .db)(group)}: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .lowerFirst */ .oZ)(detail)}.`);
+    return groups.length > 3 ? [...sentences.slice(0, 3), 'The table has the rest.'] : sentences;
 }
 function adviseOnCluster({ clusterFailure }, context) {
     if (!clusterFailure)
@@ -30462,13 +30467,9 @@ const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAG
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 /* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
 /* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4269);
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3767);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8472);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(3767);
 /* harmony import */ var _cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4029);
 /* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
-
-
 
 
 
@@ -30478,8 +30479,8 @@ const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAG
 function writeHeadline(verdict, capability) {
     if (verdict.outcome !== 'passed-with-warning')
         return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`;
-    const outages = groupByStatus(verdict.nodes).map((group) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .joinItems */ .Vp)(group.map(_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNode */ .et), 2)} ${(0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(group[0]).predicate(group.length)}`);
-    return `Passed with a warning: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .joinItems */ .Vp)(outages)}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`;
+    const outages = (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeStates */ .k_)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(verdict.nodes), 2);
+    return `Passed with a warning: ${outages}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`;
 }
 function summarize(verdict, capability) {
     const nodes = findDistinct(verdict.nodes);
@@ -30509,10 +30510,10 @@ function countReady(verdict) {
     return `${readyCount} of ${nodes.length} ${noun} ${readyCount === 0 ? 'confirmed ready' : 'ready'}`;
 }
 function findDistinct(nodes) {
-    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)(nodes, _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointOf */ .X5).values()].map((entries) => entries.find((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node)) ?? entries[0]);
+    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(nodes, _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointOf */ .X5).values()].map((entries) => entries.find((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node)) ?? entries[0]);
 }
 const groupByStatus = (nodes) => [
-    ...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(nodes), (node) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(node).label).values(),
+    ...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(nodes), (node) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(node).label).values(),
 ];
 
 
@@ -30651,14 +30652,17 @@ function describeMembership(evaluation) {
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   Ic: () => (/* binding */ describeFailure),
 /* harmony export */   Rw: () => (/* binding */ detailOf),
-/* harmony export */   c2: () => (/* binding */ statusOf)
+/* harmony export */   c2: () => (/* binding */ statusOf),
+/* harmony export */   k_: () => (/* binding */ describeStates)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2087);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
 /* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7450);
 /* harmony import */ var _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5518);
+
 
 
 
@@ -30753,6 +30757,10 @@ function describeFailure(failure, node, shouldQuote = Boolean) {
         isLegacy: node?.health.status === 'legacy',
     });
 }
+function describeStates(nodes, limit) {
+    const groups = [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)(nodes, (node) => statusOf(node).label).values()];
+    return (0,_text_english_js__WEBPACK_IMPORTED_MODULE_3__/* .joinItems */ .Vp)(groups.map((group) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNodes */ .db)(group, limit)} ${statusOf(group[0]).predicate(group.length)}`));
+}
 
 
 /***/ }),
@@ -30761,10 +30769,10 @@ function describeFailure(failure, node, shouldQuote = Boolean) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   ID: () => (/* binding */ FLAG_CHANGE),
 /* harmony export */   QD: () => (/* binding */ suggestTimeout),
 /* harmony export */   bs: () => (/* binding */ REMEDIATIONS),
-/* harmony export */   pt: () => (/* binding */ adviseUpgrade)
+/* harmony export */   pt: () => (/* binding */ adviseUpgrade),
+/* harmony export */   t1: () => (/* binding */ needsDetail)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 /* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2087);
@@ -30777,19 +30785,13 @@ function describeFailure(failure, node, shouldQuote = Boolean) {
 
 
 const MESSAGES_AT_RISK = "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable.";
-const adviseUpgrade = (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, messages may be getting lost now: follow the runbook before you upgrade, because an upgrade can make them unrecoverable. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`;
-const FLAG_CHANGE = 'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.';
+const adviseUpgrade = (context) => `First check whether the cluster has partitioned queues. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}
+- **None:** upgrade one node at a time, only while all others are up.
+- **Any, or unsure:** ${MESSAGES_AT_RISK}`;
 const suggestTimeout = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'timeout', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
 const peers = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers');
 const downRunbook = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-down');
 const checkProcess = (context) => `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`;
-const checkSqsAddress = (context) => `To see where elastickv listens, run this on the host: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
-   - A different port: put that port in ${peers(context)}, as in \`HOST:PORT\`.
-   - The same port, on the probed address or all interfaces: the node is probably loading its data or catching up. Wait a few minutes.
-   - \`localhost\` or \`127.0.0.1\`: only the host itself can connect, so the flag has to change.
-   - No output: elastickv was started without the flag, or is not running on this host.
-
-   Binding beyond localhost exposes the SQS API, so check your firewall first. ${FLAG_CHANGE} A node that only has the wrong flag counts as up. ${downRunbook(context)}`;
 const useScheme = (scheme) => (context, nodes) => {
     const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .addressWithPort */ .s$)(url)}`);
     return `In ${peers(context)}, use ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
@@ -30814,9 +30816,9 @@ const REMEDIATIONS = {
     'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
     'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
-    'all-refused': (context) => `When every node refuses, the port is often wrong. ${checkSqsAddress(context)}`,
-    'sqs-port-closed': checkSqsAddress,
-    'tunnel-refused': () => 'This is a loopback address, so check the earlier step that should open the SSH tunnel or start the node. If it started a node, read the log of that node.',
+    'all-refused': (context) => `Every node refused the connection, so the port may be wrong. Compare ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
+    'sqs-port-closed': (context) => `elastickv may still be starting, or lack \`--sqsAddress\`, so don't restart it yet. First check that flag. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
+    'tunnel-refused': () => 'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
     reset: checkProcess,
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
     'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
@@ -30843,8 +30845,17 @@ const REMEDIATIONS = {
     'oversized-body': checkResponder,
     'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
     'missing-capability': (context) => `Check the spelling of ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
-    'raft-unavailable': (context) => `Compare ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. Don't open Raft ports in a firewall: they give full access to the data. If they are blocked, unset ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port')} and list every node in ${peers(context)}, because the gate can't discover members without them.`,
+    'raft-unavailable': (context) => `Check that ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port')} is the port that the nodes use. Never open it in a firewall: it gives full access to the data. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-raft-port-does-not-answer')}`,
 };
+const STEP_IGNORES_DETAIL = [
+    'too-old',
+    'too-old-image',
+    'down-after-not-ready',
+    'refused',
+    'all-refused',
+    'reset',
+];
+const needsDetail = ({ failure }) => failure !== undefined && !STEP_IGNORES_DETAIL.includes(failure.code);
 
 
 /***/ }),
@@ -31083,7 +31094,15 @@ const toPlainText = (markdown, { keepBackticks = false } = {}) => markdown.repla
         return keepBackticks ? match : content;
     return label ? `${label}: ${url}` : '';
 });
-const toNumberedList = (items) => items.map((item, index) => (items.length > 1 ? `${index + 1}. ${item}` : item)).join('\n');
+function toNumberedList(items) {
+    if (items.length < 2)
+        return items.join('');
+    const numbered = items.map((item, index) => {
+        const marker = `${index + 1}. `;
+        return marker + item.replaceAll('\n', `\n${' '.repeat(marker.length)}`);
+    });
+    return numbered.join('\n');
+}
 
 
 /***/ }),
@@ -31106,7 +31125,7 @@ function nameNode({ name, url }) {
     const address = addressWithPort(url);
     return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(name ? `${name} (${address})` : address, 150);
 }
-const nameNodes = (nodes) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)(nodes.map(nameNode));
+const nameNodes = (nodes, limit) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)(nodes.map(nameNode), limit);
 const nameQueues = (queues) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(name)));
 const nameMembers = (members, limit = 5) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)([...new Set(members.map(({ id, host }) => `${id} at ${host}`))].map(_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .untrusted */ .bp), limit);
 function addressWithPort({ protocol, hostname, port, pathname }) {
@@ -31157,7 +31176,9 @@ const runner = ({ isCli }) => (isCli ? 'this machine' : 'this runner');
 const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
     'a-node-is-too-old',
     'a-node-is-down',
+    'the-sqs-port-is-closed',
     'restart-or-upgrade-nodes',
+    'a-raft-port-does-not-answer',
     'a-node-is-not-in-the-cluster',
     'elastickv-refuses-to-create-the-queue',
     'a-queue-loses-or-repeats-messages',

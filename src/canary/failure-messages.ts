@@ -1,6 +1,6 @@
 import type { Context } from '../model.ts'
 import { checkClocks, PRESERVE_HEADERS } from '../report/messages/lookup-remediations.ts'
-import { adviseUpgrade, FLAG_CHANGE, suggestTimeout } from '../report/messages/node-remediations.ts'
+import { adviseUpgrade, suggestTimeout } from '../report/messages/node-remediations.ts'
 import { code } from '../report/text/markdown.ts'
 import { nameNode } from '../report/text/names.ts'
 import { formatDuration } from '../report/text/numbers.ts'
@@ -31,6 +31,9 @@ export function describeFailure(failure: Failure, { queue }: CanaryInputs): stri
         : `${node} failed: ${evidence}`
   }
 }
+
+const FLAG_CHANGE =
+  'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.'
 
 const queueCreationRunbook = (context: Context) =>
   runbook(context, 'elastickv-refuses-to-create-the-queue')

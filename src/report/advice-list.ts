@@ -4,37 +4,46 @@ import { findQueuesAtRisk } from '../policy/queues.ts'
 import { sortFailing } from './advice-order.ts'
 import { groupBy } from './group-by.ts'
 import { CLUSTER_MESSAGES, describeClusterFailure } from './messages/cluster-failures.ts'
-import { detailOf, statusOf } from './messages/node-descriptions.ts'
-import { REMEDIATIONS } from './messages/node-remediations.ts'
+import { describeStates, detailOf } from './messages/node-descriptions.ts'
+import { needsDetail, REMEDIATIONS } from './messages/node-remediations.ts'
 import { explainQueues } from './messages/queues.ts'
-import { upperFirst } from './text/english.ts'
+import { lowerFirst, upperFirst } from './text/english.ts'
 import { nameNodes } from './text/names.ts'
 import { formatDuration } from './text/numbers.ts'
 import { input } from './text/references.ts'
 
-/** Says what to do, in order. Each item names the nodes, what was observed, and one safe first step. */
+/** Says what to do, in order. Each item names the nodes, their state, and one safe first step. */
 export function advise(verdict: Verdict, context: Context): string[] {
-  const queuesAtRisk = findQueuesAtRisk(verdict.queues, verdict)
-  const byCode = groupBy(sortFailing(verdict.nodes), ({ failure }) => failure?.code)
   return [
-    ...[...byCode].flatMap(([code, nodes]) =>
-      code ? `${describeGroup(nodes)} ${REMEDIATIONS[code](context, nodes, queuesAtRisk)}` : [],
-    ),
+    ...adviseOnNodes(verdict, context),
     ...adviseOnCluster(verdict, context),
     ...explainQueues(verdict, context),
     ...suggestWait(verdict, context),
   ]
 }
 
-/** Nodes with the same code can differ in detail, such as the HTTP status. */
-function describeGroup(nodes: RequiredNode[]): string {
-  const groups = [...groupBy(nodes, (node) => statusOf(node).label + detailOf(node)).values()]
-  const sentences = groups.slice(0, 3).map((group) => {
-    const [first] = group
-    return `**${nameNodes(group)} ${statusOf(first).predicate(group.length)}.** ${detailOf(first)}.`
-  })
-  if (groups.length > 3) sentences.push('The table shows more nodes with this failure.')
-  return sentences.join(' ')
+/** Nodes that need the same step share an item. */
+function adviseOnNodes(verdict: Verdict, context: Context): string[] {
+  const queuesAtRisk = findQueuesAtRisk(verdict.queues, verdict)
+  const byStep = groupBy(
+    sortFailing(verdict.nodes),
+    ({ failure }) => failure && REMEDIATIONS[failure.code],
+  )
+  return [...byStep].map(([remediation, nodes]) =>
+    [
+      `**${describeStates(nodes)}.**`,
+      ...describeObservations(nodes.filter(needsDetail)),
+      remediation?.(context, nodes, queuesAtRisk),
+    ].join(' '),
+  )
+}
+
+/** Nodes that need the same step can differ in detail, such as the HTTP status. */
+function describeObservations(nodes: RequiredNode[]): string[] {
+  const groups = [...groupBy(nodes, detailOf)]
+  if (groups.length === 1) return groups.map(([detail]) => `${detail}.`)
+  const sentences = groups.map(([detail, group]) => `${nameNodes(group)}: ${lowerFirst(detail)}.`)
+  return groups.length > 3 ? [...sentences.slice(0, 3), 'The table has the rest.'] : sentences
 }
 
 function adviseOnCluster({ clusterFailure }: Verdict, context: Context): string[] {

@@ -3,7 +3,15 @@ import { advise } from '../../src/report/advice-list.ts'
 import { CLUSTER_MESSAGES } from '../../src/report/messages/cluster-failures.ts'
 import { REMEDIATIONS } from '../../src/report/messages/node-remediations.ts'
 import { contextOf } from '../builders/inputs.ts'
-import { DOWN, failing, listed, membersAt, OLD, verdictOf } from '../builders/nodes.ts'
+import {
+  DOWN,
+  failing,
+  listed,
+  membersAt,
+  NO_CAPABILITY,
+  OLD,
+  verdictOf,
+} from '../builders/nodes.ts'
 
 const members = membersAt('kv01', 'kv02')
 const cause = { code: 'refused' }
@@ -109,11 +117,21 @@ test('nodes with the same failure share an item, and outages come before upgrade
   ])
 })
 
+test.each([
+  [OLD, NO_CAPABILITY, /^\*\*`kv1:9324` and `kv2:9324` are too old\.\*\* First check/],
+  [DOWN, failing('unreachable', 'reset'), /^\*\*`kv1:9324` and `kv2:9324` are down\.\*\* Check/],
+])('nodes that need the same step share one sentence (%#)', (first, second, sentence) => {
+  const advice = advise(verdictOf([listed('kv1', first), listed('kv2', second)]), contextOf())
+  expect(advice).toEqual([expect.stringMatching(sentence)])
+})
+
 test('each node is named with its own evidence', () => {
   const nodes = [502, 503].map((n) =>
     listed(`kv${n}`, failing('http-error', 'server-error', { statusCode: n })),
   )
-  expect(advise(verdictOf(nodes), contextOf())[0]).toMatch(/kv502.*HTTP 502.*kv503.*HTTP 503/)
+  expect(advise(verdictOf(nodes), contextOf())[0]).toMatch(
+    /kv502:9324`: HTTP 502.*kv503:9324`: HTTP 503/,
+  )
 })
 
 test('suggested URLs keep the port that was probed', () => {

@@ -2,20 +2,16 @@ import { isReady, type RequiredNode, type Verdict } from '../../model.ts'
 import { endpointOf } from '../../policy/identity.ts'
 import { sortFailing } from '../advice-order.ts'
 import { groupBy } from '../group-by.ts'
-import { joinItems } from '../text/english.ts'
-import { nameNode } from '../text/names.ts'
 import { CLUSTER_MESSAGES } from './cluster-failures.ts'
-import { statusOf } from './node-descriptions.ts'
+import { describeStates, statusOf } from './node-descriptions.ts'
 
 /** States the result in one line, such as "Failed: 2 of 3 nodes ready for … (1 down)". */
 export function writeHeadline(verdict: Verdict, capability: string): string {
   if (verdict.outcome !== 'passed-with-warning')
     return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`
 
-  const outages = groupByStatus(verdict.nodes).map(
-    (group) => `${joinItems(group.map(nameNode), 2)} ${statusOf(group[0]).predicate(group.length)}`,
-  )
-  return `Passed with a warning: ${joinItems(outages)}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`
+  const outages = describeStates(sortFailing(verdict.nodes), 2)
+  return `Passed with a warning: ${outages}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`
 }
 
 /** Sums up a poll, such as "1 of 3 nodes ready for partitioned FIFO queues (1 down, 1 too old)". */

@@ -1,8 +1,9 @@
 import type { NodeFailureCode } from '../../failure-kinds.ts'
 import { type Failure, MAX_BODY_BYTES, type ProbeResult, type RequiredNode } from '../../model.ts'
-import { lowerFirst, type Status } from '../text/english.ts'
+import { groupBy } from '../group-by.ts'
+import { joinItems, lowerFirst, type Status } from '../text/english.ts'
 import { untrusted } from '../text/markdown.ts'
-import { nameMembers } from '../text/names.ts'
+import { nameMembers, nameNodes } from '../text/names.ts'
 import { formatCount, formatDuration } from '../text/numbers.ts'
 import { nowDown, STATUS } from './node-statuses.ts'
 
@@ -134,4 +135,14 @@ export function describeFailure(
     timeout: timeoutMs ? formatDuration(timeoutMs) : '',
     isLegacy: node?.health.status === 'legacy',
   })
+}
+
+/** Says which nodes are in which state, as in "kv01 and kv02 are down", without a period. */
+export function describeStates(nodes: RequiredNode[], limit?: number): string {
+  const groups = [...groupBy(nodes, (node) => statusOf(node).label).values()]
+  return joinItems(
+    groups.map(
+      (group) => `${nameNodes(group, limit)} ${statusOf(group[0]).predicate(group.length)}`,
+    ),
+  )
 }

@@ -5,7 +5,7 @@ import { addressWithPort, nameMembers, nameQueues } from '../text/names.ts'
 import { formatDuration } from '../text/numbers.ts'
 import { input, runbook } from '../text/references.ts'
 
-/** One safe first step for the nodes that share a failure code. */
+/** One safe first step for the nodes that need it. */
 type Remediation = (context: Context, nodes: RequiredNode[], queuesAtRisk?: Queue[]) => string
 
 const MESSAGES_AT_RISK =
@@ -13,11 +13,9 @@ const MESSAGES_AT_RISK =
 
 /** The upgrade advice, with its safety conditions. The canary gives the same. */
 export const adviseUpgrade = (context: Context): string =>
-  `Builds from before May 5, 2026 lose messages in partitioned queues. First use the runbook to check whether the cluster has such queues. If it has none, upgrade one node at a time, and only while all other nodes are up. If it has any, messages may be getting lost now: follow the runbook before you upgrade, because an upgrade can make them unrecoverable. ${runbook(context, 'a-node-is-too-old')}`
-
-/** The safety condition for any change to a node's flags. */
-export const FLAG_CHANGE =
-  'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.'
+  `First check whether the cluster has partitioned queues. ${runbook(context, 'a-node-is-too-old')}
+- **None:** upgrade one node at a time, only while all others are up.
+- **Any, or unsure:** ${MESSAGES_AT_RISK}`
 
 /** A `timeout` to try for a node that is slow. */
 export const suggestTimeout = (context: Context): string =>
@@ -28,16 +26,6 @@ const downRunbook = (context: Context) => runbook(context, 'a-node-is-down')
 
 const checkProcess: Remediation = (context) =>
   `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`
-
-// The brackets in [-] keep grep from matching its own command line.
-const checkSqsAddress = (context: Context) =>
-  `To see where elastickv listens, run this on the host: \`ps axww -o args | grep -oE '[-]-sqsAddress[= ][^ ]*'\`
-   - A different port: put that port in ${peers(context)}, as in \`HOST:PORT\`.
-   - The same port, on the probed address or all interfaces: the node is probably loading its data or catching up. Wait a few minutes.
-   - \`localhost\` or \`127.0.0.1\`: only the host itself can connect, so the flag has to change.
-   - No output: elastickv was started without the flag, or is not running on this host.
-
-   Binding beyond localhost exposes the SQS API, so check your firewall first. ${FLAG_CHANGE} A node that only has the wrong flag counts as up. ${downRunbook(context)}`
 
 const useScheme =
   (scheme: string): Remediation =>
@@ -77,10 +65,11 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
     `The members are ${nameMembers(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
   refused: checkProcess,
   'all-refused': (context) =>
-    `When every node refuses, the port is often wrong. ${checkSqsAddress(context)}`,
-  'sqs-port-closed': checkSqsAddress,
+    `Every node refused the connection, so the port may be wrong. Compare ${input(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
+  'sqs-port-closed': (context) =>
+    `elastickv may still be starting, or lack \`--sqsAddress\`, so don't restart it yet. First check that flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'tunnel-refused': () =>
-    'This is a loopback address, so check the earlier step that should open the SSH tunnel or start the node. If it started a node, read the log of that node.',
+    'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
   reset: checkProcess,
   'tunnel-reset': (context) =>
     `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
@@ -126,5 +115,19 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'missing-capability': (context) =>
     `Check the spelling of ${input(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${runbook(context, 'restart-or-upgrade-nodes')}`,
   'raft-unavailable': (context) =>
-    `Compare ${input(context, 'raft-port')} with what this prints on the node: \`ps axww -o args | grep -oE '[-]-(address|raftGroups)[= ][^ ]*'\`. It must be the port in \`--address\`, or all ports in \`--raftGroups\` if that is set. Don't open Raft ports in a firewall: they give full access to the data. If they are blocked, unset ${input(context, 'raft-port')} and list every node in ${peers(context)}, because the gate can't discover members without them.`,
+    `Check that ${input(context, 'raft-port')} is the port that the nodes use. Never open it in a firewall: it gives full access to the data. ${runbook(context, 'a-raft-port-does-not-answer')}`,
 }
+
+/** The failures whose step is the same whatever the Detail column says. */
+const STEP_IGNORES_DETAIL: NodeFailureCode[] = [
+  'too-old',
+  'too-old-image',
+  'down-after-not-ready',
+  'refused',
+  'all-refused',
+  'reset',
+]
+
+/** Whether the advice on a node must repeat what was observed, because an annotation has no table. */
+export const needsDetail = ({ failure }: RequiredNode): boolean =>
+  failure !== undefined && !STEP_IGNORES_DETAIL.includes(failure.code)

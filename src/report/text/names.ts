@@ -9,7 +9,8 @@ export function nameNode({ name, url }: ClusterNode): string {
 }
 
 /** Names a few nodes, and counts the rest. */
-export const nameNodes = (nodes: ClusterNode[]): string => joinItems(nodes.map(nameNode))
+export const nameNodes = (nodes: ClusterNode[], limit?: number): string =>
+  joinItems(nodes.map(nameNode), limit)
 
 /** Names a few queues, and counts the rest. */
 export const nameQueues = (queues: Queue[]): string =>

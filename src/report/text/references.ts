@@ -15,7 +15,9 @@ export const runner = ({ isCli }: Context): string => (isCli ? 'this machine' : 
 export const RUNBOOK_SECTIONS = [
   'a-node-is-too-old',
   'a-node-is-down',
+  'the-sqs-port-is-closed',
   'restart-or-upgrade-nodes',
+  'a-raft-port-does-not-answer',
   'a-node-is-not-in-the-cluster',
   'elastickv-refuses-to-create-the-queue',
   'a-queue-loses-or-repeats-messages',
