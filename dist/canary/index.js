@@ -26771,7 +26771,7 @@ const parsePartitions = (text) => Number((0,reader/* expectMatch */.rV)(text, /^
 __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
 /* harmony import */ var _inputs_action_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4371);
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
-/* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2921);
+/* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7625);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
 /* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4256);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
@@ -27326,7 +27326,7 @@ function expectMatch(text, pattern, expected) {
 
 /***/ }),
 
-/***/ 2921:
+/***/ 7625:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -27437,7 +27437,25 @@ function listNodes({ nodes, clusterFailure }, shouldQuote) {
 
 // EXTERNAL MODULE: external "node:util"
 var external_node_util_ = __nccwpck_require__(7975);
+;// CONCATENATED MODULE: ./src/output/wrap.ts
+const wrap = (text, width) => text.replace(/^( *(?:\d+\. |- )?)(.+)$/gm, (_line, marker, content) => marker +
+    fill(content.split(' '), width - marker.length).join(`\n${' '.repeat(marker.length)}`));
+function fill([first = '', ...words], width) {
+    const lines = [];
+    let line = first;
+    for (const word of words) {
+        if (line.length + 1 + word.length <= width)
+            line += ` ${word}`;
+        else {
+            lines.push(line);
+            line = word;
+        }
+    }
+    return [...lines, line];
+}
+
 ;// CONCATENATED MODULE: ./src/output/log.ts
+
 
 
 const COLORS = { success: 'green', warning: 'yellow', failure: 'red' };
@@ -27454,7 +27472,9 @@ class Log {
         return this.#stream.isTTY === true && process.env.TERM !== 'dumb';
     }
     write(markdown, tone) {
-        this.writeVerbatim((0,text_markdown/* toPlainText */.bo)(markdown, { keepBackticks: this.#keepBackticks }), tone);
+        const text = (0,text_markdown/* toPlainText */.bo)(markdown, { keepBackticks: this.#keepBackticks });
+        const width = this.#isTerminal && this.#stream.columns;
+        this.writeVerbatim(width ? wrap(text, width) : text, tone);
     }
     writeVerbatim(text, tone) {
         const lines = text.split('\n').map(text_markdown/* toLogLine */.gD).join('\n');
@@ -30434,22 +30454,22 @@ const CLUSTER_MESSAGES = {
     'unprobed-members': {
         problem: () => 'the cluster has more members than were probed',
         detail: (members) => `Could not match every member to a probed node: ${members}`,
-        remediation: (context) => `List every member in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
+        remediation: (context) => `Add every member to ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
     },
     'single-node': {
         problem: () => 'only one node is listed, and there may be more',
         detail: () => 'A lone address could be a load balancer in front of other nodes',
-        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+        remediation: (context) => `Add the other nodes to ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
     'discovery-incomplete': {
         problem: () => 'discovery kept finding new members',
         detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
-        remediation: (context) => `List every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
+        remediation: (context) => `Add the discovered members to ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
     },
     'too-many-nodes': {
         problem: () => `the cluster exceeds the limit of ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm)} nodes`,
         detail: () => `The Raft ports reported over ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm)} nodes, or a member list over ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_MEMBER_LIST_BYTES */ .fF / 2 ** 20} MiB`,
-        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} and set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, check that no node is missing from ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}, and set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
 };
 const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(members, limit));
@@ -30602,8 +30622,10 @@ function describeScope({ outcome, nodes, discovery }, context) {
     if (outcome === 'failed')
         return '';
     const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .isLoopback */ .U9);
-    return mayBeTunnel
-        ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
+    if (mayBeTunnel)
+        return 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.';
+    return context.isCli
+        ? 'Only the listed nodes were checked, so make sure you left none out.'
         : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`;
 }
 const warnAboutPeers = (evaluation, context) => [
@@ -30775,10 +30797,12 @@ function describeStates(nodes, limit) {
 /* harmony export */   t1: () => (/* binding */ needsDetail)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2087);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
 /* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7450);
 /* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8600);
+
 
 
 
@@ -30801,14 +30825,14 @@ const useSqsPort = (context, nodes) => {
     return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ` (usually port ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_SQS_PORT */ .Ls})`}.`;
 };
 const checkResponder = (context, nodes) => nodes.some(({ proxy }) => proxy)
-    ? `Another service or the runner's proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
+    ? `Another service or ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
     : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`;
 const bypassProxy = (context, nodes) => {
     const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)]);
     const setting = context.isCli
         ? `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
         : `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
-    return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
+    return `To bypass ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}'s proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
 };
 const REMEDIATIONS = {
     'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
@@ -30822,16 +30846,16 @@ const REMEDIATIONS = {
     reset: checkProcess,
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
     'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
-    'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
+    'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}. ${downRunbook(context)}`,
     'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
-    'down-behind-proxy': (context, nodes) => `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
+    'down-behind-proxy': (context, nodes) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .upperFirst */ .Zb)((0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
     'too-old': (context, _nodes, queuesAtRisk = []) => queuesAtRisk.length > 0
         ? `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameQueues */ .OV)(queuesAtRisk)} ${queuesAtRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`
         : adviseUpgrade(context),
     'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
-    'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, list the nodes individually instead of a load balancer or shared DNS name.`,
-    'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect this runner to the network that resolves the name (for example, over a VPN), or use the IP address.`,
-    'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that this runner can resolve.`,
+    'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes.`,
+    'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
+    'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)} can resolve.`,
     'expects-http': useScheme('http'),
     'expects-https': useScheme('https'),
     'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,

@@ -1,6 +1,7 @@
 import { styleText } from 'node:util'
 import type { Table, Tone } from '../report/report.ts'
 import { toLogLine, toPlainText } from '../report/text/markdown.ts'
+import { wrap } from './wrap.ts'
 
 const COLORS = { success: 'green', warning: 'yellow', failure: 'red' } as const
 const CLEAR_LINE = '\r\x1b[K'
@@ -20,9 +21,11 @@ export class Log {
     return this.#stream.isTTY === true && process.env.TERM !== 'dumb'
   }
 
-  /** Writes Markdown as plain text. */
+  /** Writes Markdown as plain text, wrapped if the stream is a terminal. */
   write(markdown: string, tone?: Tone): void {
-    this.writeVerbatim(toPlainText(markdown, { keepBackticks: this.#keepBackticks }), tone)
+    const text = toPlainText(markdown, { keepBackticks: this.#keepBackticks })
+    const width = this.#isTerminal && this.#stream.columns
+    this.writeVerbatim(width ? wrap(text, width) : text, tone)
   }
 
   /** Writes text that is not Markdown, in color if the stream is a terminal. */

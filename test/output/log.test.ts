@@ -42,3 +42,11 @@ test('removing backticks cannot assemble a workflow command', () => {
     ': :error::a # #[error]b\n',
   )
 })
+
+test.each([
+  [true, '1. ab cd\n   ef\n   - gh\n     ij\nhttps://x/long\na\n: :b::cd\n'],
+  [false, '1. ab cd ef\n   - gh ij\nhttps://x/long a ::b::cd\n'],
+])('with isTTY %s, paragraphs are wrapped only on a terminal', (isTTY, text) => {
+  const write = (log) => log.write('1. ab cd ef\n   - gh ij\nhttps://x/long a ::b::cd')
+  expect(capture(isTTY, {}, write)).toBe(text)
+})

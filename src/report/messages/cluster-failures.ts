@@ -23,27 +23,27 @@ export const CLUSTER_MESSAGES: Record<ClusterFailureCode, ClusterMessage> = {
     problem: () => 'the cluster has more members than were probed',
     detail: (members) => `Could not match every member to a probed node: ${members}`,
     remediation: (context) =>
-      `List every member in ${input(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
+      `Add every member to ${input(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
   },
   'single-node': {
     problem: () => 'only one node is listed, and there may be more',
     detail: () => 'A lone address could be a load balancer in front of other nodes',
     remediation: (context) =>
-      `List every node in ${input(context, 'peers')}. If the cluster really has just one, set ${input(context, 'raft-port', 'none')}.`,
+      `Add the other nodes to ${input(context, 'peers')}. If the cluster really has just one, set ${input(context, 'raft-port', 'none')}.`,
   },
   'discovery-incomplete': {
     problem: () => 'discovery kept finding new members',
     detail: (members) =>
       `Still unprobed after the limit of ${MAX_WAVES} waves of probes: ${members}`,
     remediation: (context) =>
-      `List every node in ${input(context, 'peers')} so that all are probed in the first wave.`,
+      `Add the discovered members to ${input(context, 'peers')} so that all are probed in the first wave.`,
   },
   'too-many-nodes': {
     problem: () => `the cluster exceeds the limit of ${formatCount(MAX_NODES)} nodes`,
     detail: () =>
       `The Raft ports reported over ${formatCount(MAX_NODES)} nodes, or a member list over ${MAX_MEMBER_LIST_BYTES / 2 ** 20} MiB`,
     remediation: (context) =>
-      `If your cluster is smaller, another service may be answering on the Raft port. In that case, list every node in ${input(context, 'peers')} and set ${input(context, 'raft-port', 'none')}.`,
+      `If your cluster is smaller, another service may be answering on the Raft port. In that case, check that no node is missing from ${input(context, 'peers')}, and set ${input(context, 'raft-port', 'none')}.`,
   },
 }
 

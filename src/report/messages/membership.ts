@@ -20,8 +20,10 @@ export function describeScope({ outcome, nodes, discovery }: Verdict, context: C
   }
   if (outcome === 'failed') return ''
   const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(isLoopback)
-  return mayBeTunnel
-    ? 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
+  if (mayBeTunnel)
+    return 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
+  return context.isCli
+    ? 'Only the listed nodes were checked, so make sure you left none out.'
     : `Only the listed nodes were checked, so make sure ${peers} includes every node in the cluster.`
 }
 

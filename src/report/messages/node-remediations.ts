@@ -1,9 +1,10 @@
 import type { NodeFailureCode } from '../../failure-kinds.ts'
 import { type Context, type Queue, type RequiredNode, USUAL_SQS_PORT } from '../../model.ts'
+import { upperFirst } from '../text/english.ts'
 import { code } from '../text/markdown.ts'
 import { addressWithPort, nameMembers, nameQueues } from '../text/names.ts'
 import { formatDuration } from '../text/numbers.ts'
-import { input, runbook } from '../text/references.ts'
+import { input, runbook, runner } from '../text/references.ts'
 
 /** One safe first step for the nodes that need it. */
 type Remediation = (context: Context, nodes: RequiredNode[], queuesAtRisk?: Queue[]) => string
@@ -41,7 +42,7 @@ const useSqsPort: Remediation = (context, nodes) => {
 
 const checkResponder: Remediation = (context, nodes) =>
   nodes.some(({ proxy }) => proxy)
-    ? `Another service or the runner's proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
+    ? `Another service or ${runner(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
     : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`
 
 const bypassProxy: Remediation = (context, nodes) => {
@@ -50,7 +51,7 @@ const bypassProxy: Remediation = (context, nodes) => {
   const setting = context.isCli
     ? `${code(`no_proxy=${[...hosts].join()}`)} in the environment`
     : `${code(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``
-  return `To bypass the runner's proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`
+  return `To bypass ${runner(context)}'s proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`
 }
 
 /** The first step for each failure. `advice-order.ts` decides which comes first. */
@@ -76,11 +77,11 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'response-timeout': (context) =>
     `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
   'connect-failed': (context) =>
-    `Check whether the host is up. If it is, look for a firewall between it and this runner. ${downRunbook(context)}`,
+    `Check whether the host is up. If it is, look for a firewall between it and ${runner(context)}. ${downRunbook(context)}`,
   'server-error': (context) =>
     `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
   'down-behind-proxy': (context, nodes) =>
-    `The runner's proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
+    `${upperFirst(runner(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
 
   'too-old': (context, _nodes, queuesAtRisk = []) =>
     queuesAtRisk.length > 0
@@ -90,11 +91,11 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
     `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${runbook(context, 'a-node-is-too-old')}`,
 
   'multiple-addresses': (context) =>
-    `Each address could be a different node. In ${peers(context)}, list the nodes individually instead of a load balancer or shared DNS name.`,
+    `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes.`,
   'dns-error': (context) =>
-    `Check the spelling in ${peers(context)}. If it is correct, connect this runner to the network that resolves the name (for example, over a VPN), or use the IP address.`,
+    `Check the spelling in ${peers(context)}. If it is correct, connect ${runner(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
   'member-dns-error': (context) =>
-    `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that this runner can resolve.`,
+    `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${runner(context)} can resolve.`,
   'expects-http': useScheme('http'),
   'expects-https': useScheme('https'),
   'https-redirect': (context) =>
