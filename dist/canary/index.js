@@ -26773,7 +26773,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7625);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4256);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8951);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
 /* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(922);
@@ -28353,7 +28353,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 4256:
+/***/ 8951:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -28437,13 +28437,9 @@ const failed = (status, failure, capabilities = []) => ({
     failure,
 });
 
-// EXTERNAL MODULE: external "node:events"
-var external_node_events_ = __nccwpck_require__(8474);
 // EXTERNAL MODULE: external "node:http2"
 var external_node_http2_ = __nccwpck_require__(2467);
 var external_node_http2_default = /*#__PURE__*/__nccwpck_require__.n(external_node_http2_);
-// EXTERNAL MODULE: external "node:net"
-var external_node_net_ = __nccwpck_require__(7030);
 // EXTERNAL MODULE: ./src/probe/errors.ts
 var errors = __nccwpck_require__(835);
 ;// CONCATENATED MODULE: ./node_modules/@bufbuild/protobuf/dist/esm/wire/varint.js
@@ -29805,9 +29801,51 @@ function readField(message, field) {
     return values;
 }
 
+// EXTERNAL MODULE: external "node:events"
+var external_node_events_ = __nccwpck_require__(8474);
+// EXTERNAL MODULE: external "node:net"
+var external_node_net_ = __nccwpck_require__(7030);
+;// CONCATENATED MODULE: ./src/probe/raft-socket.ts
+
+
+
+
+
+
+const GRACE_MS = 50;
+async function connectToRaftPort({ hostname, port, timeoutMs, provenPath }, signal, onFirstAttempt) {
+    const attempt = (host) => startAttempt(host, port, { signal, timeoutMs });
+    const first = attempt((0,dns/* stripBrackets */.ui)(hostname));
+    await first.started;
+    onFirstAttempt();
+    const path = await Promise.race([first.accepted.then(() => undefined), provenPath]);
+    if (!path)
+        return first.accepted;
+    const second = attempt(path.address);
+    await second.started;
+    const either = Promise.race([first.accepted, second.accepted.catch(() => first.accepted)]);
+    return Promise.race([either, giveUpAfter(2 * path.latencyMs + GRACE_MS, signal)]);
+}
+function startAttempt(host, port, { signal, timeoutMs }) {
+    const socket = (0,external_node_net_.connect)({
+        host,
+        port,
+        signal,
+        lookup: dns/* lookupAnyHost */.jr,
+        autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * timeoutMs),
+    });
+    socket.on('error', () => undefined);
+    const accepted = (0,external_node_events_.once)(socket, 'connect').then(() => socket);
+    const started = Promise.race([(0,external_node_events_.once)(socket, 'connectionAttempt'), accepted]).catch(() => undefined);
+    return { started, accepted };
+}
+async function giveUpAfter(timeoutMs, signal) {
+    await (0,promises_.setTimeout)(timeoutMs, undefined, { signal });
+    await (0,promises_.setImmediate)();
+    throw new errors/* ProbeError */.B((0,deadline/* toTimeoutFailure */.P)(false, timeoutMs));
+}
+
 ;// CONCATENATED MODULE: ./src/probe/raft.ts
-
-
 
 
 
@@ -29820,7 +29858,8 @@ const RPC_HEADERS = {
     te: 'trailers',
 };
 const EMPTY_MESSAGE = Buffer.alloc(5);
-async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
+async function queryMembers(target, nodeDeadline) {
+    const { hostname, port, timeoutMs } = target;
     const origin = `http://${hostname}:${port}`;
     const startedAt = performance.now();
     const finish = (membership) => ({
@@ -29829,22 +29868,14 @@ async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
         durationMs: Math.round(performance.now() - startedAt),
         ...membership,
     });
-    const portTimeout = new AbortController();
-    const signal = AbortSignal.any([nodeDeadline.signal, portTimeout.signal]);
-    const socket = (0,external_node_net_.connect)({
-        host: (0,dns/* stripBrackets */.ui)(hostname),
-        port,
-        signal,
-        lookup: dns/* lookupAnyHost */.jr,
-        autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * timeoutMs),
-    });
+    const controller = new AbortController();
+    const signal = AbortSignal.any([nodeDeadline.signal, controller.signal]);
     let timer;
-    socket.once('connectionAttempt', () => {
-        timer = setTimeout(() => portTimeout.abort(), timeoutMs);
-    });
     let session;
     try {
-        await (0,external_node_events_.once)(socket, 'connect');
+        const socket = await connectToRaftPort(target, signal, () => {
+            timer = setTimeout(() => controller.abort(), timeoutMs);
+        });
         session = external_node_http2_default().connect(origin, { createConnection: () => socket });
         session.on('error', () => undefined);
         const stream = session.request(RPC_HEADERS, { signal }).end(EMPTY_MESSAGE);
@@ -29856,15 +29887,12 @@ async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
         const cause = signal.aborted
             ? (0,deadline/* toTimeoutFailure */.P)(session !== undefined, timeoutMs)
             : (0,errors/* classifyError */.f)(error);
-        return finish({
-            members: [],
-            failure: { code: 'raft-unavailable', raftPort: port, cause },
-        });
+        return finish({ members: [], failure: { code: 'raft-unavailable', raftPort: port, cause } });
     }
     finally {
         clearTimeout(timer);
         session?.destroy();
-        socket.destroy();
+        controller.abort();
     }
 }
 function combineGroups(groups) {
@@ -29884,13 +29912,19 @@ const BEST_EFFORT_RAFT_TIMEOUT_MS = 1_500;
 function probeNode(node, inputs, network) {
     const { capability, raft, timeoutMs } = inputs;
     const { hostname } = node.url;
-    const raftTimeoutMs = raft.mode === 'strict' ? timeoutMs : Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS);
     const connection = network.connect(node);
     return (0,deadline/* withDeadline */.N)(timeoutMs, async (deadline) => {
+        const healthProbe = (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline);
+        const limits = raft.mode === 'strict'
+            ? { timeoutMs }
+            : {
+                timeoutMs: Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS),
+                provenPath: healthProbe.then(findProvenPath),
+            };
         const [resolvedAddress, health, groups] = await Promise.all([
             (0,dns/* resolveAddress */.tG)(hostname, deadline.signal),
-            (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline).finally(connection.close),
-            Promise.all(raft.ports.map((port) => queryMembers(hostname, port, raftTimeoutMs, deadline))),
+            healthProbe.finally(connection.close),
+            Promise.all(raft.ports.map((port) => queryMembers({ hostname, port, ...limits }, deadline))),
         ]);
         for (const request of [health, ...groups])
             network.trace?.({ ...request, resolvedAddress });
@@ -29904,6 +29938,7 @@ function probeNode(node, inputs, network) {
         };
     });
 }
+const findProvenPath = ({ response, durationMs }) => response?.remoteAddress ? { address: response.remoteAddress, latencyMs: durationMs } : undefined;
 
 // EXTERNAL MODULE: ./src/policy/queues.ts
 var policy_queues = __nccwpck_require__(2996);
@@ -30164,10 +30199,11 @@ const connectDirectly = (node) => {
 async function readResponse(request) {
     const events = [(0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'response'), (0,node_events__WEBPACK_IMPORTED_MODULE_0__.once)(request, 'upgrade')];
     const [response, socket] = (await Promise.race(events));
+    const { remoteAddress } = response.socket;
     socket?.destroy();
     const { statusCode = 0, headers } = response;
     const body = socket ? Buffer.alloc(0) : await (0,_http_js__WEBPACK_IMPORTED_MODULE_6__/* .readBody */ .x8)(response);
-    return { statusCode, location: headers.location, body, mayBeFromProxy: false };
+    return { statusCode, location: headers.location, body, remoteAddress, mayBeFromProxy: false };
 }
 
 

@@ -562,7 +562,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8410);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6262);
 /* harmony import */ var _output_result_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1636);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8687);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7437);
 /* harmony import */ var _probe_transport_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(1970);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(1337);
 
@@ -2029,7 +2029,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 8687:
+/***/ 7437:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -2096,13 +2096,9 @@ const failed = (status, failure, capabilities = []) => ({
     failure,
 });
 
-// EXTERNAL MODULE: external "node:events"
-var external_node_events_ = __nccwpck_require__(8474);
 // EXTERNAL MODULE: external "node:http2"
 var external_node_http2_ = __nccwpck_require__(2467);
 var external_node_http2_default = /*#__PURE__*/__nccwpck_require__.n(external_node_http2_);
-// EXTERNAL MODULE: external "node:net"
-var external_node_net_ = __nccwpck_require__(7030);
 // EXTERNAL MODULE: ./src/probe/errors.ts
 var errors = __nccwpck_require__(835);
 ;// CONCATENATED MODULE: ./node_modules/@bufbuild/protobuf/dist/esm/wire/varint.js
@@ -3464,9 +3460,51 @@ function readField(message, field) {
     return values;
 }
 
+// EXTERNAL MODULE: external "node:events"
+var external_node_events_ = __nccwpck_require__(8474);
+// EXTERNAL MODULE: external "node:net"
+var external_node_net_ = __nccwpck_require__(7030);
+;// CONCATENATED MODULE: ./src/probe/raft-socket.ts
+
+
+
+
+
+
+const GRACE_MS = 50;
+async function connectToRaftPort({ hostname, port, timeoutMs, provenPath }, signal, onFirstAttempt) {
+    const attempt = (host) => startAttempt(host, port, { signal, timeoutMs });
+    const first = attempt((0,dns/* stripBrackets */.ui)(hostname));
+    await first.started;
+    onFirstAttempt();
+    const path = await Promise.race([first.accepted.then(() => undefined), provenPath]);
+    if (!path)
+        return first.accepted;
+    const second = attempt(path.address);
+    await second.started;
+    const either = Promise.race([first.accepted, second.accepted.catch(() => first.accepted)]);
+    return Promise.race([either, giveUpAfter(2 * path.latencyMs + GRACE_MS, signal)]);
+}
+function startAttempt(host, port, { signal, timeoutMs }) {
+    const socket = (0,external_node_net_.connect)({
+        host,
+        port,
+        signal,
+        lookup: dns/* lookupAnyHost */.jr,
+        autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * timeoutMs),
+    });
+    socket.on('error', () => undefined);
+    const accepted = (0,external_node_events_.once)(socket, 'connect').then(() => socket);
+    const started = Promise.race([(0,external_node_events_.once)(socket, 'connectionAttempt'), accepted]).catch(() => undefined);
+    return { started, accepted };
+}
+async function giveUpAfter(timeoutMs, signal) {
+    await (0,promises_.setTimeout)(timeoutMs, undefined, { signal });
+    await (0,promises_.setImmediate)();
+    throw new errors/* ProbeError */.B((0,deadline/* toTimeoutFailure */.P)(false, timeoutMs));
+}
+
 ;// CONCATENATED MODULE: ./src/probe/raft.ts
-
-
 
 
 
@@ -3479,7 +3517,8 @@ const RPC_HEADERS = {
     te: 'trailers',
 };
 const EMPTY_MESSAGE = Buffer.alloc(5);
-async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
+async function queryMembers(target, nodeDeadline) {
+    const { hostname, port, timeoutMs } = target;
     const origin = `http://${hostname}:${port}`;
     const startedAt = performance.now();
     const finish = (membership) => ({
@@ -3488,22 +3527,14 @@ async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
         durationMs: Math.round(performance.now() - startedAt),
         ...membership,
     });
-    const portTimeout = new AbortController();
-    const signal = AbortSignal.any([nodeDeadline.signal, portTimeout.signal]);
-    const socket = (0,external_node_net_.connect)({
-        host: (0,dns/* stripBrackets */.ui)(hostname),
-        port,
-        signal,
-        lookup: dns/* lookupAnyHost */.jr,
-        autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * timeoutMs),
-    });
+    const controller = new AbortController();
+    const signal = AbortSignal.any([nodeDeadline.signal, controller.signal]);
     let timer;
-    socket.once('connectionAttempt', () => {
-        timer = setTimeout(() => portTimeout.abort(), timeoutMs);
-    });
     let session;
     try {
-        await (0,external_node_events_.once)(socket, 'connect');
+        const socket = await connectToRaftPort(target, signal, () => {
+            timer = setTimeout(() => controller.abort(), timeoutMs);
+        });
         session = external_node_http2_default().connect(origin, { createConnection: () => socket });
         session.on('error', () => undefined);
         const stream = session.request(RPC_HEADERS, { signal }).end(EMPTY_MESSAGE);
@@ -3515,15 +3546,12 @@ async function queryMembers(hostname, port, timeoutMs, nodeDeadline) {
         const cause = signal.aborted
             ? (0,deadline/* toTimeoutFailure */.P)(session !== undefined, timeoutMs)
             : (0,errors/* classifyError */.f)(error);
-        return finish({
-            members: [],
-            failure: { code: 'raft-unavailable', raftPort: port, cause },
-        });
+        return finish({ members: [], failure: { code: 'raft-unavailable', raftPort: port, cause } });
     }
     finally {
         clearTimeout(timer);
         session?.destroy();
-        socket.destroy();
+        controller.abort();
     }
 }
 function combineGroups(groups) {
@@ -3543,13 +3571,19 @@ const BEST_EFFORT_RAFT_TIMEOUT_MS = 1_500;
 function probeNode(node, inputs, network) {
     const { capability, raft, timeoutMs } = inputs;
     const { hostname } = node.url;
-    const raftTimeoutMs = raft.mode === 'strict' ? timeoutMs : Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS);
     const connection = network.connect(node);
     return (0,deadline/* withDeadline */.N)(timeoutMs, async (deadline) => {
+        const healthProbe = (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline);
+        const limits = raft.mode === 'strict'
+            ? { timeoutMs }
+            : {
+                timeoutMs: Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS),
+                provenPath: healthProbe.then(findProvenPath),
+            };
         const [resolvedAddress, health, groups] = await Promise.all([
             (0,dns/* resolveAddress */.tG)(hostname, deadline.signal),
-            (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline).finally(connection.close),
-            Promise.all(raft.ports.map((port) => queryMembers(hostname, port, raftTimeoutMs, deadline))),
+            healthProbe.finally(connection.close),
+            Promise.all(raft.ports.map((port) => queryMembers({ hostname, port, ...limits }, deadline))),
         ]);
         for (const request of [health, ...groups])
             network.trace?.({ ...request, resolvedAddress });
@@ -3563,6 +3597,7 @@ function probeNode(node, inputs, network) {
         };
     });
 }
+const findProvenPath = ({ response, durationMs }) => response?.remoteAddress ? { address: response.remoteAddress, latencyMs: durationMs } : undefined;
 
 // EXTERNAL MODULE: ./src/policy/queues.ts
 var policy_queues = __nccwpck_require__(2996);
@@ -4083,10 +4118,11 @@ const connectDirectly = (node) => {
 async function readResponse(request) {
     const events = [(0,external_node_events_.once)(request, 'response'), (0,external_node_events_.once)(request, 'upgrade')];
     const [response, socket] = (await Promise.race(events));
+    const { remoteAddress } = response.socket;
     socket?.destroy();
     const { statusCode = 0, headers } = response;
     const body = socket ? Buffer.alloc(0) : await (0,http/* readBody */.x8)(response);
-    return { statusCode, location: headers.location, body, mayBeFromProxy: false };
+    return { statusCode, location: headers.location, body, remoteAddress, mayBeFromProxy: false };
 }
 
 // EXTERNAL MODULE: ./src/probe/http-status.ts

@@ -52,8 +52,9 @@ async function readResponse(request: http.ClientRequest): Promise<HttpResponse> 
   // HTTP 101 emits `upgrade` instead of `response`, and hands over the socket.
   const events = [once(request, 'response'), once(request, 'upgrade')]
   const [response, socket] = (await Promise.race(events)) as [http.IncomingMessage, Readable?]
+  const { remoteAddress } = response.socket
   socket?.destroy()
   const { statusCode = 0, headers } = response
   const body = socket ? Buffer.alloc(0) : await readBody(response)
-  return { statusCode, location: headers.location, body, mayBeFromProxy: false }
+  return { statusCode, location: headers.location, body, remoteAddress, mayBeFromProxy: false }
 }

@@ -16,6 +16,8 @@ export interface HttpResponse {
   statusCode: number
   location?: string | undefined
   body: Buffer
+  /** The address that answered. Absent behind the runner's proxy. */
+  remoteAddress?: string | undefined
   /** Whether the runner's proxy could have written this response itself. */
   mayBeFromProxy: boolean
 }

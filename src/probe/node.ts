@@ -2,13 +2,11 @@ import type { ClusterNode, Inputs, ProbeResult } from '../model.ts'
 import { withDeadline } from './deadline.ts'
 import { resolveAddress } from './dns.ts'
 import { createHealthRequest, parseHealth } from './health.ts'
-import { exchange, type Network } from './http.ts'
+import { type Exchange, exchange, type Network } from './http.ts'
 import { combineGroups, queryMembers } from './raft.ts'
+import type { ProvenPath } from './raft-socket.ts'
 
-/**
- * Most firewalls drop packets to the Raft port, and a passing run shouldn't wait out the whole
- * `timeout` for it. A listener answers in milliseconds, and a lost packet is resent after 1 s.
- */
+/** Unless `raft-port` is set. A listener answers in milliseconds, and a lost packet is resent after 1 s. */
 const BEST_EFFORT_RAFT_TIMEOUT_MS = 1_500
 
 /** Probes a node's health endpoint and Raft ports concurrently, within `timeout`. */
@@ -19,15 +17,21 @@ export function probeNode(
 ): Promise<ProbeResult> {
   const { capability, raft, timeoutMs } = inputs
   const { hostname } = node.url
-  const raftTimeoutMs =
-    raft.mode === 'strict' ? timeoutMs : Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS)
   const connection = network.connect(node)
 
   return withDeadline(timeoutMs, async (deadline) => {
+    const healthProbe = exchange(connection, createHealthRequest(node), deadline)
+    const limits =
+      raft.mode === 'strict'
+        ? { timeoutMs }
+        : {
+            timeoutMs: Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS),
+            provenPath: healthProbe.then(findProvenPath),
+          }
     const [resolvedAddress, health, groups] = await Promise.all([
       resolveAddress(hostname, deadline.signal),
-      exchange(connection, createHealthRequest(node), deadline).finally(connection.close),
-      Promise.all(raft.ports.map((port) => queryMembers(hostname, port, raftTimeoutMs, deadline))),
+      healthProbe.finally(connection.close),
+      Promise.all(raft.ports.map((port) => queryMembers({ hostname, port, ...limits }, deadline))),
     ])
     for (const request of [health, ...groups]) network.trace?.({ ...request, resolvedAddress })
     return {
@@ -40,3 +44,7 @@ export function probeNode(
     }
   })
 }
+
+/** A response through the runner's proxy has no address, and proves nothing about the direct path. */
+const findProvenPath = ({ response, durationMs }: Exchange): ProvenPath | undefined =>
+  response?.remoteAddress ? { address: response.remoteAddress, latencyMs: durationMs } : undefined

@@ -1,11 +1,9 @@
-import { once } from 'node:events'
 import http2 from 'node:http2'
-import { connect } from 'node:net'
 import type { Membership, RequestTrace } from '../model.ts'
 import { type Deadline, toTimeoutFailure } from './deadline.ts'
-import { lookupAnyHost, stripBrackets } from './dns.ts'
 import { classifyError } from './errors.ts'
 import { OversizedListError, readMemberList } from './member-list.ts'
+import { connectToRaftPort, type RaftPort } from './raft-socket.ts'
 
 const RPC_HEADERS = {
   ':method': 'POST',
@@ -19,12 +17,8 @@ const EMPTY_MESSAGE = Buffer.alloc(5)
 export type GroupQuery = RequestTrace & Membership
 
 /** Queries one Raft port for its group's members, within its own timeout and the node's. Never rejects. */
-export async function queryMembers(
-  hostname: string,
-  port: number,
-  timeoutMs: number,
-  nodeDeadline: Deadline,
-): Promise<GroupQuery> {
+export async function queryMembers(target: RaftPort, nodeDeadline: Deadline): Promise<GroupQuery> {
+  const { hostname, port, timeoutMs } = target
   const origin = `http://${hostname}:${port}`
   const startedAt = performance.now()
   const finish = (membership: Membership): GroupQuery => ({
@@ -34,25 +28,15 @@ export async function queryMembers(
     ...membership,
   })
 
-  const portTimeout = new AbortController()
-  const signal = AbortSignal.any([nodeDeadline.signal, portTimeout.signal])
-  const socket = connect({
-    host: stripBrackets(hostname),
-    port,
-    signal,
-    lookup: lookupAnyHost,
-    // On a dual-stack host, leave the first address time for one retransmission.
-    autoSelectFamilyAttemptTimeout: Math.ceil(0.75 * timeoutMs),
-  })
-  // The port's timer starts after DNS, so a slow name server doesn't use it up.
+  const controller = new AbortController()
+  const signal = AbortSignal.any([nodeDeadline.signal, controller.signal])
   let timer: NodeJS.Timeout | undefined
-  socket.once('connectionAttempt', () => {
-    timer = setTimeout(() => portTimeout.abort(), timeoutMs)
-  })
-
   let session: http2.ClientHttp2Session | undefined
   try {
-    await once(socket, 'connect')
+    // The port's timer starts after DNS, so a slow name server doesn't use it up.
+    const socket = await connectToRaftPort(target, signal, () => {
+      timer = setTimeout(() => controller.abort(), timeoutMs)
+    })
     session = http2.connect(origin, { createConnection: () => socket })
     session.on('error', () => undefined) // The stream fails with the same error.
     const stream = session.request(RPC_HEADERS, { signal }).end(EMPTY_MESSAGE)
@@ -62,14 +46,11 @@ export async function queryMembers(
     const cause = signal.aborted
       ? toTimeoutFailure(session !== undefined, timeoutMs)
       : classifyError(error)
-    return finish({
-      members: [],
-      failure: { code: 'raft-unavailable', raftPort: port, cause },
-    })
+    return finish({ members: [], failure: { code: 'raft-unavailable', raftPort: port, cause } })
   } finally {
     clearTimeout(timer)
     session?.destroy()
-    socket.destroy()
+    controller.abort() // Closes the sockets.
   }
 }
 

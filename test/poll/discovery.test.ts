@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { membersAt } from '../builders/nodes.ts'
 import { startCluster } from '../fakes/cluster.ts'
 import { listen } from '../fakes/listen.ts'
-import { firewalledPort, poll, statusesOf } from '../helpers/poll.ts'
+import { poll, statusesOf } from '../helpers/poll.ts'
 
 const bestEffort = true
 
@@ -17,19 +17,6 @@ test('all health probes and Raft queries are in flight at once', async () => {
   }
   const verdict = await poll({ ...cluster.inputs, peers: '127.0.0.2, 127.0.0.3, 127.0.0.4' })
   expect(statusesOf(verdict)).toEqual(['n1 advertises', 'n2 advertises', 'n3 advertises'])
-})
-
-test('a firewalled Raft port gets 1.5 s instead of the whole timeout', async () => {
-  const { inputs } = await startCluster(['ready', 'ready'], { host: '127.0.0.9' })
-  const verdict = await poll(
-    { ...inputs, 'raft-port': await firewalledPort(), timeout: '10m' },
-    { bestEffort },
-  )
-  expect(verdict.outcome).toBe('passed')
-  expect(verdict.nodes[0].membership.failure.cause).toEqual({
-    code: 'connect-failed',
-    timeoutMs: 1_500,
-  })
 })
 
 test('members are found through any node that reports them', async () => {

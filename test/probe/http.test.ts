@@ -74,7 +74,7 @@ test.concurrent.each([
 })
 
 test('a port that drops packets times out', async () => {
-  expect(await probe(`127.0.0.9:${await firewalledPort()}`, '200ms')).toEqual([
+  expect(await probe(`127.0.0.1:${await firewalledPort()}`, '200ms')).toEqual([
     'timeout',
     'connect-failed',
   ])

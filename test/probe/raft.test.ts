@@ -9,7 +9,9 @@ import { listen } from '../fakes/listen.ts'
 
 async function query(server, timeoutMs = 600_000) {
   const port = await listen(server)
-  return withDeadline(600_000, (deadline) => queryMembers('127.0.0.1', port, timeoutMs, deadline))
+  return withDeadline(600_000, (deadline) =>
+    queryMembers({ hostname: '127.0.0.1', port, timeoutMs }, deadline),
+  )
 }
 
 const respondWith = (body) => http2.createServer((_, response) => response.end(body))
