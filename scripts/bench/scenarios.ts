@@ -8,10 +8,11 @@ export interface Scenario {
 
 const TABLE: [nodes: number, raft: Scenario['raft'], runs: number][] = [
   [3, 'refusing', 51],
-  [3, 'answering', 11],
-  [3, 'firewalled', 3],
+  [3, 'answering', 31],
+  [3, 'firewalled', 31],
   [50, 'refusing', 11],
   [50, 'answering', 11],
+  [50, 'firewalled', 11],
   [500, 'refusing', 5],
   [500, 'answering', 5],
 ]

@@ -21,7 +21,7 @@ export const statusesOf = (verdict) =>
 
 /** Returns a port on 127.0.0.1 that drops connection attempts until the test ends. */
 export async function firewalledPort() {
-  const { port, stop } = await startFirewall('127.0.0.1')
+  const { port, stop } = await startFirewall(['127.0.0.1'])
   onTestFinished(stop)
   return port
 }
