@@ -8,6 +8,7 @@ import { startCluster } from './fakes/cluster.ts'
 import { startLookupCluster } from './fakes/lookup-cluster.ts'
 import { verifySignature } from './fakes/sigv4.ts'
 import { stabilize } from './helpers/format-run.ts'
+import { multiHostTest } from './helpers/multi-host.ts'
 import { preload } from './helpers/preload.ts'
 
 /** The source, unless COMMAND names an installed CLI. */
@@ -33,7 +34,7 @@ async function runInStep(args, env) {
 
 const portsOf = ({ port, raftPort }) => `--default-port ${port} --raft-port=${raftPort}`
 
-test.concurrent('prints plain text, and exits 0, 1 or 2', async ({ expect }) => {
+multiHostTest.concurrent('prints plain text, and exits 0, 1 or 2', async ({ expect }) => {
   const cluster = await startCluster(['ready', 'old'])
   const runs = await Promise.all([
     // A script saved on Windows ends each line with \r.
@@ -51,19 +52,20 @@ test.concurrent('prints plain text, and exits 0, 1 or 2', async ({ expect }) => 
   await expect(stabilize(pages.join('\n'), cluster)).toMatchFileSnapshot('snapshots/cli.txt')
 })
 
-test.concurrent('joins repeated list options, and prints only JSON on stdout', async ({
-  expect,
-}) => {
-  const cluster = await startLookupCluster(['ready', 'ready', 'down'])
-  const peers = '--peers 127.0.0.2 --peers 127.0.0.3 127.0.0.4'
-  const queues = '--queues new.fifo --queues "" --queues orders.fifo --queues orders.fifo'
-  const { exitCode, stdout, stderr } = await runInStep(
-    `${peers} ${queues} ${portsOf(cluster)} --json --verbose --wait 1s`,
-  )
-  expect(exitCode).toBe(1)
-  expect(stderr).toMatch(/^debug: GET /m)
-  await expect(stabilize(stdout, cluster)).toMatchFileSnapshot('snapshots/cli-json.txt')
-})
+multiHostTest.concurrent(
+  'joins repeated list options, and prints only JSON on stdout',
+  async ({ expect }) => {
+    const cluster = await startLookupCluster(['ready', 'ready', 'down'])
+    const peers = '--peers 127.0.0.2 --peers 127.0.0.3 127.0.0.4'
+    const queues = '--queues new.fifo --queues "" --queues orders.fifo --queues orders.fifo'
+    const { exitCode, stdout, stderr } = await runInStep(
+      `${peers} ${queues} ${portsOf(cluster)} --json --verbose --wait 1s`,
+    )
+    expect(exitCode).toBe(1)
+    expect(stderr).toMatch(/^debug: GET /m)
+    await expect(stabilize(stdout, cluster)).toMatchFileSnapshot('snapshots/cli-json.txt')
+  },
+)
 
 test.concurrent('prints JSON for invalid options too', async ({ expect }) => {
   const { exitCode, stdout, outputs } = await runInStep('--json kv01 --nope')
@@ -74,7 +76,7 @@ test.concurrent('prints JSON for invalid options too', async ({ expect }) => {
 test.concurrent('reads credentials from HTFIFO_*, ignores AWS_*, and never prints the secret', async ({
   expect,
 }) => {
-  const cluster = await startLookupCluster(['ready', 'ready', 'down'])
+  const cluster = await startLookupCluster(['ready', 'ready', 'down'], { host: '127.0.0.1' })
   cluster.intercept = (_, request, body) =>
     verifySignature(request, body, { id: 'id', secret: 'hunter2' })
   const args = `${cluster.peers} ${portsOf(cluster)} --queues orders.fifo --verbose`

@@ -3,10 +3,12 @@ import { FakeCanaryCluster } from '../fakes/canary-cluster.ts'
 import { startCluster } from '../fakes/cluster.ts'
 import { runAction } from '../fakes/runner.ts'
 import { formatRun } from '../helpers/format-run.ts'
+import { multiHostTest } from '../helpers/multi-host.ts'
+
+const host = '127.0.0.1'
 
 test.concurrent('passes on a working cluster', async ({ expect }) => {
-  const nodes = { host: '127.0.0.1' }
-  const cluster = await startCluster(['ready', 'ready', 'ready'], nodes, new FakeCanaryCluster())
+  const cluster = await startCluster(['ready', 'ready', 'ready'], { host }, new FakeCanaryCluster())
   const inputs = {
     // The proxy rules exempt 127.0.0.1, but not 0.0.0.0.
     peers: cluster.peers.replaceAll('127.0.0.1', '0.0.0.0'),
@@ -26,7 +28,7 @@ test.concurrent('passes on a working cluster', async ({ expect }) => {
   await expect(stablePage).toMatchFileSnapshot('../snapshots/canary-passed.md')
 })
 
-test.concurrent('names the step that failed, and quotes the error', async ({ expect }) => {
+multiHostTest.concurrent('names the step that failed, and quotes the error', async ({ expect }) => {
   const cluster = await startCluster(['ready', 'ready', 'ready'], {}, new FakeCanaryCluster())
   cluster.before = (call) => call === 'ReceiveMessage' && 'a | `b`\n##[error]c'
   const run = await runAction('canary', cluster.inputs)
@@ -34,7 +36,7 @@ test.concurrent('names the step that failed, and quotes the error', async ({ exp
 })
 
 test.concurrent('creates nothing if the gate fails', async ({ expect }) => {
-  const cluster = await startCluster(['ready', 'old'], {}, new FakeCanaryCluster())
+  const cluster = await startCluster(['ready', 'old'], { host }, new FakeCanaryCluster())
   const calls = new Set<string>()
   cluster.before = (call) => void calls.add(call)
   const { exitCode, log, outputs } = await runAction('canary', cluster.inputs)
@@ -46,7 +48,7 @@ test.concurrent('creates nothing if the gate fails', async ({ expect }) => {
 test.concurrent('proves nothing if it is canceled, even during its last call', async ({
   expect,
 }) => {
-  const cluster = await startCluster(['ready'], {}, new FakeCanaryCluster())
+  const cluster = await startCluster(['ready'], { host }, new FakeCanaryCluster())
   const run = await runAction('canary', cluster.inputs, {}, (child) => {
     let isDeleted = false
     cluster.before = (call) => {
@@ -61,7 +63,7 @@ test.concurrent('proves nothing if it is canceled, even during its last call', a
 test.concurrent('with `wait`, it waits for a leader before it touches any queue', async ({
   expect,
 }) => {
-  const cluster = await startCluster(['ready'], {}, new FakeCanaryCluster())
+  const cluster = await startCluster(['ready'], { host }, new FakeCanaryCluster())
   const rejections = ['leader proxy error: EOF', 'no raft leader currently available']
   cluster.before = (call, _, input) => {
     // Only the wait for a leader lists queues without a prefix.

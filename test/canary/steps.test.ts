@@ -9,14 +9,13 @@ import { startCluster } from '../fakes/cluster.ts'
 /** Starts three working nodes, with the given overrides. */
 const start = async (changes: Partial<FakeCanaryCluster> = {}) =>
   Object.assign(
-    await startCluster(['ready', 'ready', 'ready'], {}, new FakeCanaryCluster()),
+    await startCluster(['ready', 'ready', 'ready'], { host: '127.0.0.1' }, new FakeCanaryCluster()),
     changes,
   )
 
 /** Runs the steps, and returns their failures and the fate of the queue. */
 async function run(cluster, options = {}) {
-  const values = { ...cluster.inputs, peers: 'n1=127.0.0.2, n2=127.0.0.3, n3=127.0.0.4' }
-  const inputs = readCanaryInputs(readerOf({ ...values, timeout: '20s', partitions: 2 }))
+  const inputs = readCanaryInputs(readerOf({ ...cluster.inputs, timeout: '20s', partitions: 2 }))
   const defaults = {
     leaderDeadline: 0,
     deletionRetryMs: 10_000,

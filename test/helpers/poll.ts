@@ -19,9 +19,9 @@ export function poll(values, { bestEffort = false, connect = connectDirectly, on
 export const statusesOf = (verdict) =>
   JSON.parse(toReportOutput(verdict)).map(({ name, status }) => `${name} ${status}`)
 
-/** Returns a port on 127.0.0.1 that drops connection attempts until the test ends. */
+/** Returns a port on 127.0.0.9 that drops connection attempts until the test ends. */
 export async function firewalledPort() {
-  const { port, stop } = await startFirewall(['127.0.0.1'])
+  const { port, stop } = await startFirewall(['127.0.0.9'])
   onTestFinished(stop)
   return port
 }

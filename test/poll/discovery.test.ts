@@ -1,8 +1,9 @@
 import http from 'node:http'
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
 import { membersAt } from '../builders/nodes.ts'
 import { startCluster } from '../fakes/cluster.ts'
 import { listen } from '../fakes/listen.ts'
+import { multiHostTest as test } from '../helpers/multi-host.ts'
 import { poll, statusesOf } from '../helpers/poll.ts'
 
 const bestEffort = true

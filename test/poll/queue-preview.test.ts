@@ -6,6 +6,7 @@ import { poll } from '../helpers/poll.ts'
 
 // The lookup when it can't affect the verdict.
 
+const host = '127.0.0.1'
 const ORDINARY = [200, { Attributes: {} }]
 const FORBIDDEN = [403, '<html>Forbidden</html>']
 const WRONG_KEY = [403, { __type: 'InvalidClientTokenId', message: 'unknown access key' }]
@@ -13,7 +14,7 @@ const THROTTLED = [429, 'slow down']
 
 /** Polls a cluster whose nodes give these responses to every lookup, or else the real answer. */
 async function check(states, responses, values = {}) {
-  const cluster = await startLookupCluster(states)
+  const cluster = await startLookupCluster(states, { host })
   cluster.intercept = (node) => responses[node]
   const verdict = await poll({ ...cluster.inputs, queues: 'orders.fifo', ...values })
   return { ...verdict, ...describeVerdict(verdict, contextOf()), lookups: cluster.lookups }
@@ -43,7 +44,7 @@ test.each([
 })
 
 test('the lookup ends after one timeout, and the rest is unchecked', async () => {
-  const cluster = await startLookupCluster(['ready'])
+  const cluster = await startLookupCluster(['ready'], { host })
   // Each answer is in time, but 1,000 of them are not.
   cluster.intercept = () => new Promise((resolve) => setTimeout(resolve, 100))
   const names = Array.from({ length: 1_000 }, (_, n) => `q${n}.fifo`)
@@ -79,7 +80,7 @@ test.each([
 })
 
 test('with `wait`, the lookup runs in the first poll with a ready node, and in the last', async () => {
-  const cluster = await startLookupCluster(['old', 'old'])
+  const cluster = await startLookupCluster(['old', 'old'], { host })
   const changes = [{ n1: 'ready' }, {}, { n2: 'ready' }]
   const counts = []
   const onPoll = () => {
@@ -91,7 +92,7 @@ test('with `wait`, the lookup runs in the first poll with a ready node, and in t
 })
 
 test('a lookup that hangs does not cost `wait` its final poll', async () => {
-  const cluster = await startLookupCluster(['ready', 'old'])
+  const cluster = await startLookupCluster(['ready', 'old'], { host })
   cluster.intercept = () => {
     cluster.states.n2 = 'ready'
     cluster.intercept = () => undefined
@@ -102,7 +103,7 @@ test('a lookup that hangs does not cost `wait` its final poll', async () => {
 })
 
 test('a queue stays at risk when an old leader later hides its partitions', async () => {
-  const cluster = await startLookupCluster(['ready', 'old'])
+  const cluster = await startLookupCluster(['ready', 'old'], { host })
   cluster.intercept = () => (cluster.lookups.length > 1 ? ORDINARY : undefined)
   const { queues } = await poll({ ...cluster.inputs, queues: 'orders.fifo', wait: '1s' })
   expect(queues).toMatchObject([{ state: 'partitioned' }])

@@ -3,8 +3,10 @@ import { advise } from '../../src/report/advice-list.ts'
 import { contextOf } from '../builders/inputs.ts'
 import { NO_LEADER, startLookupCluster } from '../fakes/lookup-cluster.ts'
 import { verifySignature } from '../fakes/sigv4.ts'
+import { multiHostTest } from '../helpers/multi-host.ts'
 import { poll } from '../helpers/poll.ts'
 
+const host = '127.0.0.1'
 const ONE_DOWN = ['ready', 'ready', 'down']
 
 /** Returns the outcome, followed by the state of each queue. */
@@ -23,17 +25,17 @@ test.each([
   [['ready', 'ready'], 'new.fifo', ['passed', 'missing'], 2],
   [['ready', 'ready'], '', ['passed'], 0],
 ])('nodes %j with queues "%s": %j, after %i lookups', async (states, queues, result, lookups) => {
-  const cluster = await startLookupCluster(states)
+  const cluster = await startLookupCluster(states, { host })
   expect([await release(cluster, queues), cluster.lookups.length]).toEqual([result, lookups])
 })
 
 test('once all queues exist, the gate does not wait for a node that is down', async () => {
-  const cluster = await startLookupCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN, { host })
   expect(await release(cluster, 'orders.fifo', { wait: '10m' })).toContain('passed-with-warning')
 })
 
 test('an answer from the leader alone is enough, but one "missing" blocks', async () => {
-  const cluster = await startLookupCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN, { host })
   cluster.intercept = (node) =>
     node === 'n1' ? [503, { message: 'leader address not found' }] : undefined
   expect(await release(cluster, 'orders.fifo')).toEqual(['passed-with-warning', 'partitioned'])
@@ -43,7 +45,7 @@ test('an answer from the leader alone is enough, but one "missing" blocks', asyn
 })
 
 test('during a leader election, only the unanswered queues are retried, even without `wait`', async () => {
-  const cluster = await startLookupCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN, { host })
   let rejections = 2
   cluster.intercept = (_node, _request, { QueueUrl }) =>
     QueueUrl.endsWith('bills.fifo') && rejections-- > 0 ? NO_LEADER : undefined
@@ -52,7 +54,7 @@ test('during a leader election, only the unanswered queues are retried, even wit
 })
 
 test('retrying ends after a few seconds', async ({ onTestFinished }) => {
-  const cluster = await startLookupCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN, { host })
   // Each round of two lookups takes 3 s on this clock.
   const clock = vi
     .spyOn(performance, 'now')
@@ -66,7 +68,7 @@ test('retrying ends after a few seconds', async ({ onTestFinished }) => {
 })
 
 test('without a quorum, nothing is retried', async () => {
-  const cluster = await startLookupCluster(['ready', 'down', 'down'])
+  const cluster = await startLookupCluster(['ready', 'down', 'down'], { host })
   cluster.intercept = () => NO_LEADER
   expect([await release(cluster, 'orders.fifo'), cluster.lookups.length]).toEqual([
     ['failed', 'unavailable'],
@@ -81,14 +83,14 @@ function addQueues(cluster, length) {
 }
 
 test('200 queues take four connections per node', async () => {
-  const cluster = await startLookupCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN, { host })
   expect(await release(cluster, addQueues(cluster, 200))).toContain('passed-with-warning')
   expect(cluster.lookups).toHaveLength(400)
   expect(new Set(cluster.lookups.map(({ socket }) => socket)).size).toBe(8)
 })
 
 test('a lookup that hangs, as behind a frozen leader, is retried', async () => {
-  const cluster = await startLookupCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN, { host })
   let hangs = 2
   cluster.intercept = () => (hangs-- > 0 ? new Promise(() => undefined) : undefined)
   expect(await release(cluster, 'orders.fifo', { timeout: '1s' })).toContain('passed-with-warning')
@@ -100,14 +102,14 @@ test('200 queues are confirmed although the nodes reset every reused connection'
   // The retries must not run out of time on a busy machine.
   const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
   onTestFinished(() => clock.mockRestore())
-  const cluster = await startLookupCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN, { host })
   const used = new Set()
   cluster.intercept = (_, { socket }) =>
     void (used.has(socket) ? socket.destroy() : used.add(socket))
   expect(await release(cluster, addQueues(cluster, 200))).toContain('passed-with-warning')
 })
 
-test('a mistyped port does not hide an old node that discovery can find', async () => {
+multiHostTest('a mistyped port does not hide an old node that discovery can find', async () => {
   const cluster = await startLookupCluster(['ready', 'ready', 'old'])
   const verdict = await poll({
     ...cluster.inputs,
@@ -118,7 +120,7 @@ test('a mistyped port does not hide an old node that discovery can find', async 
 })
 
 test('after a 503, a node gets no more lookups in that round', async () => {
-  const cluster = await startLookupCluster(['ready', 'down'])
+  const cluster = await startLookupCluster(['ready', 'down'], { host })
   cluster.intercept = () => NO_LEADER
   expect(await release(cluster, addQueues(cluster, 20))).toEqual([
     'failed',
@@ -128,7 +130,7 @@ test('after a 503, a node gets no more lookups in that round', async () => {
 })
 
 test('after a timeout, a node gets no more lookups', async () => {
-  const cluster = await startLookupCluster(['ready', 'down'])
+  const cluster = await startLookupCluster(['ready', 'down'], { host })
   cluster.intercept = () => new Promise(() => undefined)
   expect(await release(cluster, addQueues(cluster, 20), { timeout: '1s' })).toEqual([
     'failed',
@@ -140,7 +142,7 @@ test('after a timeout, a node gets no more lookups', async () => {
 const KEY = { 'access-key-id': 'id', 'secret-access-key': 'secret', region: 'eu-west-1' }
 
 async function startAuthenticatedCluster() {
-  const cluster = await startLookupCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN, { host })
   cluster.intercept = (_, request, body) =>
     verifySignature(request, body, { id: 'id', secret: 'secret', region: 'eu-west-1' })
   return cluster
@@ -163,7 +165,7 @@ test('the signature is valid behind a path-stripping reverse proxy', async () =>
   const serve = cluster.serve.bind(cluster)
   cluster.serve = (request, ...rest) =>
     serve(Object.assign(request, { url: request.url.replace('/kv/', '/') }), ...rest)
-  cluster.peers = cluster.peers.replace(/[\d.]+/g, `http://$&:${cluster.port}/kv`)
+  cluster.peers = cluster.peers.replace(/=([^,]+)/g, '=http://$1/kv')
   expect(await release(cluster, 'orders.fifo', KEY)).toContain('passed-with-warning')
 })
 
@@ -172,7 +174,7 @@ test.each([
   [[429, 'slow down'], /HTTP 429/, /POST/],
   [[403, { __type: 'SignatureDoesNotMatch' }], /Host header, including its port/, /clock/],
 ])('the advice on a lookup that gets %j names the true reason', async (response, right, wrong) => {
-  const cluster = await startLookupCluster(ONE_DOWN)
+  const cluster = await startLookupCluster(ONE_DOWN, { host })
   cluster.intercept = () => response
   const verdict = await poll({ ...cluster.inputs, ...KEY, queues: 'orders.fifo' })
   const advice = advise(verdict, contextOf(KEY)).at(-1)

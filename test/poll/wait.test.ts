@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
 import { startCluster } from '../fakes/cluster.ts'
+import { multiHostTest as test } from '../helpers/multi-host.ts'
 import { poll, statusesOf } from '../helpers/poll.ts'
 
 const PEERS = '127.0.0.2, 127.0.0.3'

@@ -1,13 +1,20 @@
 import dns from 'node:dns'
 import { syncBuiltinESMExports } from 'node:module'
 import net from 'node:net'
-import { afterAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, vi } from 'vitest'
 import { configureDns, resolveAddress } from '../../src/probe/dns.ts'
-import { startCluster } from '../fakes/cluster.ts'
+import { type FakeCluster, startCluster } from '../fakes/cluster.ts'
+import { multiHostTest as test } from '../helpers/multi-host.ts'
 import { poll, statusesOf } from '../helpers/poll.ts'
 
-const cluster = await startCluster(['ready', 'ready'])
-const { port } = cluster
+let cluster: FakeCluster
+let port: number
+
+beforeAll(async () => {
+  cluster = await startCluster(['ready', 'ready'])
+  port = cluster.port
+})
+
 const V4 = { address: '127.0.0.2', family: 4 }
 const OTHER_V4 = { address: '127.0.0.3', family: 4 }
 const V6 = { address: '::1', family: 6 }

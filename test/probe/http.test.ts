@@ -7,6 +7,7 @@ import nock from 'nock'
 import { expect, test } from 'vitest'
 import { createCertificate } from '../builders/certificate.ts'
 import { listen } from '../fakes/listen.ts'
+import { multiHostTest } from '../helpers/multi-host.ts'
 import { firewalledPort, poll } from '../helpers/poll.ts'
 
 // All tests but one use real sockets.
@@ -73,8 +74,8 @@ test.concurrent.each([
   expect(await probe(`127.0.0.1:${port}`, '500ms')).toEqual(['timeout', 'response-timeout'])
 })
 
-test('a port that drops packets times out', async () => {
-  expect(await probe(`127.0.0.1:${await firewalledPort()}`, '200ms')).toEqual([
+multiHostTest('a port that drops packets times out', async () => {
+  expect(await probe(`127.0.0.9:${await firewalledPort()}`, '200ms')).toEqual([
     'timeout',
     'connect-failed',
   ])

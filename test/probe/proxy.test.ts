@@ -37,7 +37,7 @@ async function probe(peers, timeout = '1m') {
 const READY = '{"capabilities":["htfifo"]}'
 
 test('nodes are probed through the proxy, unless no_proxy exempts them', async () => {
-  const { port } = await startCluster(['old'])
+  const { port } = await startCluster(['old'], { host: '127.0.0.1' })
   await useProxy(({ url, headers }, response) => {
     const hasTarget = url === `http://${headers.host}/sqs_health`
     response.end(
@@ -45,7 +45,7 @@ test('nodes are probed through the proxy, unless no_proxy exempts them', async (
     )
   })
   vi.stubEnv('no_proxy', '0.0.0.0:2')
-  expect(await probe(`0.0.0.0:1, 0.0.0.0:2, 127.0.0.2:${port}`)).toEqual([
+  expect(await probe(`0.0.0.0:1, 0.0.0.0:2, 127.0.0.1:${port}`)).toEqual([
     'advertises',
     expect.stringMatching(/^unreachable refused/),
     'legacy too-old',

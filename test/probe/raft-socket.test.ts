@@ -3,13 +3,14 @@ import http from 'node:http'
 import { syncBuiltinESMExports } from 'node:module'
 import net from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, expect, vi } from 'vitest'
 import { connectThroughProxy } from '../../src/probe/proxy.ts'
 import { startCluster } from '../fakes/cluster.ts'
 import { listen } from '../fakes/listen.ts'
+import { multiHostTest as test } from '../helpers/multi-host.ts'
 import { firewalledPort, poll } from '../helpers/poll.ts'
 
-const host = '127.0.0.1'
+const host = '127.0.0.9'
 const { connect } = net
 
 afterEach(() => {
@@ -110,7 +111,10 @@ test.each([1, 2])('a slow DNS lookup hides no member, even if attempt %i is lost
 })
 
 const startProxy = () =>
-  listen(http.createServer((_, response) => response.end('{"capabilities":["htfifo"]}')))
+  listen(
+    http.createServer((_, response) => response.end('{"capabilities":["htfifo"]}')),
+    host,
+  )
 
 test.each([
   ['the health probe got no response', 'down', {}],
