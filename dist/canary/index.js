@@ -27018,7 +27018,7 @@ const REMEDIATIONS = {
         : 'Credentials are required. Store a key from the `--sqsCredentialsFile` of the nodes in two secrets, and pass them as `access-key-id` and `secret-access-key`.',
     'wrong-region': () => 'Set the `region` input to the value of the `--sqsRegion` flag on the nodes.',
     'clock-skew': lookup_remediations/* checkClocks */.ID,
-    'queue-changed': () => 'Another canary may have used the queue at the same time. Add `concurrency: htfifo-canary` to the job so that runs take turns. If no other canary was running, check whether `peers` mixes two clusters.',
+    'queue-changed': () => 'Another canary may have used the queue at the same time. So that runs take turns, set `concurrency: htfifo-canary` on either the job or the workflow, never both. If no other canary was running, check whether `peers` mixes two clusters.',
     'receive-error': checkPartitionMap,
     'wrong-messages': checkPartitionMap,
     'foreign-queue': () => 'The canary did not touch it. Set the `queue` input to an unused name, such as `htfifo-canary-2.fifo`.',

@@ -61,7 +61,7 @@ export const REMEDIATIONS: Record<FailureCode, (context: CanaryContext) => strin
     'Set the `region` input to the value of the `--sqsRegion` flag on the nodes.',
   'clock-skew': checkClocks,
   'queue-changed': () =>
-    'Another canary may have used the queue at the same time. Add `concurrency: htfifo-canary` to the job so that runs take turns. If no other canary was running, check whether `peers` mixes two clusters.',
+    'Another canary may have used the queue at the same time. So that runs take turns, set `concurrency: htfifo-canary` on either the job or the workflow, never both. If no other canary was running, check whether `peers` mixes two clusters.',
   'receive-error': checkPartitionMap,
   'wrong-messages': checkPartitionMap,
   'foreign-queue': () =>
