@@ -1,5 +1,7 @@
 # Checks a cluster on demand, and production daily to catch rollbacks. Under Settings → Environments,
 # give each environment a variable ELASTICKV_NODES that lists all of its nodes.
+# In a private repository, that needs a paid plan. Without one, remove `environment` from each job,
+# and use repository variables: ${{ vars[format('{0}_NODES', inputs.environment || 'production')] }}
 name: Check elastickv nodes
 
 on:
@@ -17,7 +19,9 @@ permissions: {}
 jobs:
   check-elastickv-nodes:
     runs-on: self-hosted # Must reach port 9324 on every node.
-    environment: ${{ inputs.environment || 'production' }} # Scheduled runs have no inputs.
+    environment:
+      name: ${{ inputs.environment || 'production' }} # Scheduled runs have no inputs.
+      deployment: false # Only reads the variable.
     timeout-minutes: 15
     steps:
       - uses: your-org/htfifo-gate@v1
