@@ -36,7 +36,7 @@ test.each(globSync(['*.md', 'docs/*.md', 'examples/*.md']))(
 )
 
 test('the README keeps the anchors that earlier releases linked to', () => {
-  const linked = ['raft-port', 'canary', 'block-pull-requests']
+  const linked = ['raft-port', 'canary', 'block-pull-requests', 'leaving-the-step-in']
   expect(findAnchors('README.md')).toEqual(expect.arrayContaining(linked))
 })
 

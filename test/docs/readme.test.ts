@@ -21,6 +21,8 @@ test.each([
     reporting(['kv01', 'kv02', 'kv03'], [listed('kv01'), listed('kv02', OLD), listed('kv03')]),
   ],
 ])('the README shows the current summary of a %s run', (_, nodes) => {
-  const quoted = summaryOf(nodes).trim().replace(/^/gm, '> ').replace(/ $/gm, '')
+  // As headings, these would look like sections of the README.
+  const sample = summaryOf(nodes).replace(/^#+ (.*)$/gm, '**$1**')
+  const quoted = sample.trim().replace(/^/gm, '> ').replace(/ $/gm, '')
   expect(readme).toContain(quoted)
 })
