@@ -4523,7 +4523,7 @@ const DESCRIPTIONS = {
     ],
     'membership-mismatch': [
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.membershipError,
-        ({ members, cause }) => `${cause && `${cause}. `}Reported members: ${members}`,
+        ({ members, cause }) => `${cause && `${cause}. `}Reports the members ${members}`,
     ],
     'raft-unavailable': [
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.membershipError,
@@ -4590,7 +4590,7 @@ const adviseUpgrade = (context) => `First check whether the cluster has partitio
 const suggestTimeout = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'timeout', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
 const peers = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers');
 const downRunbook = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-down');
-const checkProcess = (context) => `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`;
+const checkProcess = (context) => `Check whether elastickv is running there, and read its log. Don't restart the other nodes. ${downRunbook(context)}`;
 const useScheme = (scheme) => (context, nodes) => {
     const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .addressWithPort */ .s$)(url)}`);
     return `In ${peers(context)}, use ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
@@ -4616,7 +4616,7 @@ const REMEDIATIONS = {
     'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
     'all-refused': (context) => `Every node refused the connection, so the port may be wrong. Compare ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
-    'sqs-port-closed': (context) => `elastickv may still be starting, or lack \`--sqsAddress\`, so don't restart it yet. First check that flag. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
+    'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting, or may lack \`--sqsAddress\`. Check that flag first. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
     'tunnel-refused': () => 'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
     reset: checkProcess,
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
@@ -4631,20 +4631,20 @@ const REMEDIATIONS = {
     'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes.`,
     'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
     'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)} can resolve.`,
-    'expects-http': useScheme('http'),
+    'expects-http': (context, nodes) => `${useScheme('http')(context, nodes)} If you expected TLS, use the address of your reverse proxy instead.`,
     'expects-https': useScheme('https'),
     'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
     'not-http': (context, nodes) => `It may be the Raft port. ${useSqsPort(context, nodes)}`,
     'bad-certificate': (context) => `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
-    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'queues')} also needs \`POST /\`, but exempting that exposes the SQS API unless elastickv requires authentication.`,
+    'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. Exempting \`POST /\` too would expose the SQS API, unless elastickv requires authentication.`,
     'unexpected-status': checkResponder,
     'invalid-body': checkResponder,
     'oversized-body': checkResponder,
     'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
     'missing-capability': (context) => `Check the spelling of ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
-    'raft-unavailable': (context) => `Check that ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port')} is the port that the nodes use. Never open it in a firewall: it gives full access to the data. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-raft-port-does-not-answer')}`,
+    'raft-unavailable': (context) => `Check that ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port')} is the port that the nodes use. Never open it to ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}: it gives full access to the data. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-raft-port-does-not-answer')}`,
 };
 const STEP_IGNORES_DETAIL = [
     'too-old',
@@ -4752,7 +4752,7 @@ function checkCredentials(context) {
         : 'the inputs `access-key-id` and `secret-access-key`';
     if (context.inputs.credentials)
         return `elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,references/* input */.hF)(context, 'region')} with its \`--sqsRegion\`. ${PRESERVE_HEADERS}`;
-    return `elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`${context.isCli ? '' : ', stored in two secrets'}.`;
+    return `elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.${context.isCli ? '' : ' Store both values as secrets.'}`;
 }
 
 // EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
@@ -4799,7 +4799,7 @@ function warnAboutQueues(verdict, context) {
     if (verdict.outcome === 'failed' || !rejected)
         return [];
     return [
-        `**During an outage, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
+        `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
     ];
 }
 function explainQueues(verdict, context) {

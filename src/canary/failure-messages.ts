@@ -33,7 +33,7 @@ export function describeFailure(failure: Failure, { queue }: CanaryInputs): stri
 }
 
 const FLAG_CHANGE =
-  'Changing a flag takes a restart, so do it on one node at a time, and only while all other nodes are up.'
+  'Changing a flag requires a restart, so do it on one node at a time, and only while all other nodes are up.'
 
 const queueCreationRunbook = (context: Context) =>
   runbook(context, 'elastickv-refuses-to-create-the-queue')
@@ -46,7 +46,7 @@ export const REMEDIATIONS: Record<FailureCode, (context: CanaryContext) => strin
   'no-leader': (context) =>
     `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${queueCreationRunbook(context)}`,
   'leader-not-mapped': (context) =>
-    `This node can't forward SQS calls to the leader, so your own clients will fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or lacks the leader. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
+    `This node can't forward SQS calls to the leader, so your own clients may fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or has no entry for the leader. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
   'peer-not-ready': (context) =>
     `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${queueCreationRunbook(context)}`,
   'queue-not-mapped': (context) =>

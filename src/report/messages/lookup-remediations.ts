@@ -39,5 +39,5 @@ function checkCredentials(context: Context): string {
     : 'the inputs `access-key-id` and `secret-access-key`'
   if (context.inputs.credentials)
     return `elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${input(context, 'region')} with its \`--sqsRegion\`. ${PRESERVE_HEADERS}`
-  return `elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`${context.isCli ? '' : ', stored in two secrets'}.`
+  return `elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.${context.isCli ? '' : ' Store both values as secrets.'}`
 }

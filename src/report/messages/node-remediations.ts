@@ -26,7 +26,7 @@ const peers = (context: Context) => input(context, 'peers')
 const downRunbook = (context: Context) => runbook(context, 'a-node-is-down')
 
 const checkProcess: Remediation = (context) =>
-  `Check whether elastickv is running there, and read its log. ${downRunbook(context)}`
+  `Check whether elastickv is running there, and read its log. Don't restart the other nodes. ${downRunbook(context)}`
 
 const useScheme =
   (scheme: string): Remediation =>
@@ -68,7 +68,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'all-refused': (context) =>
     `Every node refused the connection, so the port may be wrong. Compare ${input(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'sqs-port-closed': (context) =>
-    `elastickv may still be starting, or lack \`--sqsAddress\`, so don't restart it yet. First check that flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
+    `Don't restart elastickv yet: it may still be starting, or may lack \`--sqsAddress\`. Check that flag first. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'tunnel-refused': () =>
     'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
   reset: checkProcess,
@@ -96,7 +96,8 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
     `Check the spelling in ${peers(context)}. If it is correct, connect ${runner(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
   'member-dns-error': (context) =>
     `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${runner(context)} can resolve.`,
-  'expects-http': useScheme('http'),
+  'expects-http': (context, nodes) =>
+    `${useScheme('http')(context, nodes)} If you expected TLS, use the address of your reverse proxy instead.`,
   'expects-https': useScheme('https'),
   'https-redirect': (context) =>
     `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
@@ -107,7 +108,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'proxy-upstream-error': (context, nodes) =>
     `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
   'login-required': (context) =>
-    `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. ${input(context, 'queues')} also needs \`POST /\`, but exempting that exposes the SQS API unless elastickv requires authentication.`,
+    `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. Exempting \`POST /\` too would expose the SQS API, unless elastickv requires authentication.`,
   'unexpected-status': checkResponder,
   'invalid-body': checkResponder,
   'oversized-body': checkResponder,
@@ -116,7 +117,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'missing-capability': (context) =>
     `Check the spelling of ${input(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${runbook(context, 'restart-or-upgrade-nodes')}`,
   'raft-unavailable': (context) =>
-    `Check that ${input(context, 'raft-port')} is the port that the nodes use. Never open it in a firewall: it gives full access to the data. ${runbook(context, 'a-raft-port-does-not-answer')}`,
+    `Check that ${input(context, 'raft-port')} is the port that the nodes use. Never open it to ${runner(context)}: it gives full access to the data. ${runbook(context, 'a-raft-port-does-not-answer')}`,
 }
 
 /** The failures whose step is the same whatever the Detail column says. */

@@ -49,7 +49,7 @@ export function warnAboutQueues(verdict: Verdict, context: Context): string[] {
   const rejected = verdict.queues.find(isRejected)
   if (verdict.outcome === 'failed' || !rejected) return []
   return [
-    `**During an outage, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
+    `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
   ]
 }
 
