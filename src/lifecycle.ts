@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { InputError, type Invocation } from './model.ts'
 import { Publisher } from './output/publisher.ts'
 import type { Result } from './output/result.ts'
-import { CANCELED } from './report/messages/run.ts'
+import { CANCELED } from './report/messages/run-errors.ts'
 
 /** How long an interrupted run waits for a slow reader of its output. */
 const FLUSH_TIMEOUT_MS = 1_000

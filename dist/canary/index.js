@@ -26962,8 +26962,8 @@ var job_summary = __nccwpck_require__(5987);
 var headline = __nccwpck_require__(9819);
 // EXTERNAL MODULE: ./src/report/messages/membership.ts
 var membership = __nccwpck_require__(6955);
-// EXTERNAL MODULE: ./src/report/messages/run.ts
-var run = __nccwpck_require__(6526);
+// EXTERNAL MODULE: ./src/report/messages/run-errors.ts
+var run_errors = __nccwpck_require__(9944);
 // EXTERNAL MODULE: ./src/report/text/english.ts
 var english = __nccwpck_require__(2888);
 // EXTERNAL MODULE: ./src/report/text/markdown.ts
@@ -26976,8 +26976,8 @@ var numbers = __nccwpck_require__(7450);
 var lookup_remediations = __nccwpck_require__(7072);
 // EXTERNAL MODULE: ./src/report/messages/node-remediations.ts
 var node_remediations = __nccwpck_require__(7462);
-// EXTERNAL MODULE: ./src/report/text/references.ts
-var references = __nccwpck_require__(8600);
+// EXTERNAL MODULE: ./src/report/text/inputs-and-links.ts
+var inputs_and_links = __nccwpck_require__(1335);
 ;// CONCATENATED MODULE: ./src/canary/failure-messages.ts
 
 
@@ -27005,8 +27005,8 @@ function describeFailure(failure, { queue }) {
     }
 }
 const FLAG_CHANGE = 'Changing a flag requires a restart, so do it on one node at a time, and only while all other nodes are up.';
-const queueCreationRunbook = (context) => (0,references/* runbook */.l7)(context, 'elastickv-refuses-to-create-the-queue');
-const checkPartitionMap = (context) => `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${(0,references/* runbook */.l7)(context, 'a-queue-loses-or-repeats-messages')}`;
+const queueCreationRunbook = (context) => (0,inputs_and_links/* runbook */.l7)(context, 'elastickv-refuses-to-create-the-queue');
+const checkPartitionMap = (context) => `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-queue-loses-or-repeats-messages')}`;
 const REMEDIATIONS = {
     'no-leader': (context) => `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${queueCreationRunbook(context)}`,
     'leader-not-mapped': (context) => `This node can't forward SQS calls to the leader, so your own clients may fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or has no entry for the leader. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
@@ -27022,8 +27022,8 @@ const REMEDIATIONS = {
     'receive-error': checkPartitionMap,
     'wrong-messages': checkPartitionMap,
     'foreign-queue': () => 'The canary did not touch it. Set the `queue` input to an unused name, such as `htfifo-canary-2.fifo`.',
-    timeout: (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${(0,node_remediations/* suggestTimeout */.QD)(context)}. ${(0,references/* runbook */.l7)(context, 'a-node-is-down')}`,
-    'request-failed': (context) => `Check whether elastickv is running there, and read its log. A reverse proxy in front of it must allow \`POST /\`. ${(0,references/* runbook */.l7)(context, 'a-node-is-down')}`,
+    timeout: (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${(0,node_remediations/* suggestTimeout */.QD)(context)}. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-node-is-down')}`,
+    'request-failed': (context) => `Check whether elastickv is running there, and read its log. A reverse proxy in front of it must allow \`POST /\`. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-node-is-down')}`,
     canceled: () => 'Rerun this job if you still need the result.',
     other: () => "Rerun this job. If it fails again, read the leader's elastickv log.",
 };
@@ -27107,7 +27107,7 @@ function describeResult(result, gate, context, timeline) {
         advice: first
             ? [`${describeFailure(first.failure, inputs)}. ${REMEDIATIONS[first.failure.code](context)}`]
             : [],
-        closing: `${describeLeftovers(result, inputs)} ${run/* HOW_TO_RERUN */["if"]}`,
+        closing: `${describeLeftovers(result, inputs)} ${run_errors/* HOW_TO_RERUN */["if"]}`,
     };
 }
 const describeLeftovers = (result, { queue }) => ({
@@ -27374,8 +27374,8 @@ function describeRequest(request) {
     return (0,text_markdown/* toPlainText */.bo)(fields.filter(Boolean).join(' | '));
 }
 
-// EXTERNAL MODULE: ./src/report/messages/run.ts
-var messages_run = __nccwpck_require__(6526);
+// EXTERNAL MODULE: ./src/report/messages/run-errors.ts
+var run_errors = __nccwpck_require__(9944);
 ;// CONCATENATED MODULE: ./src/output/annotation.ts
 
 
@@ -27389,7 +27389,7 @@ function annotate({ tone, headline }, body, { isCli }) {
     return fits;
 }
 function truncate(text) {
-    const ending = `\n\n${messages_run/* TRUNCATION_NOTICE */.lX}`;
+    const ending = `\n\n${run_errors/* TRUNCATION_NOTICE */.lX}`;
     return text.slice(0, MAX_LENGTH - ending.length).replace(/\n.*$/, '') + ending;
 }
 
@@ -27594,7 +27594,7 @@ class Publisher {
         const isExpected = error instanceof model/* InputError */.dz || error instanceof model/* OutputError */.u7;
         if (error instanceof Error && !isExpected)
             log.writeVerbatim(`${error.stack}`);
-        this.publish({ report: (0,messages_run/* describeError */.Uc)(error, this.#invocation) }, log);
+        this.publish({ report: (0,run_errors/* describeError */.Uc)(error, this.#invocation) }, log);
     }
     async flush() {
         for (const stream of [process.stdout, process.stderr])
@@ -27642,7 +27642,7 @@ async function runLifecycle(invocation, stages) {
     process.exitCode = 1;
     const publisher = new Publisher(invocation);
     const interruptions = watchInterruptions();
-    let getCanceledResult = () => ({ report: messages_run/* CANCELED */.wS });
+    let getCanceledResult = () => ({ report: run_errors/* CANCELED */.wS });
     const run = {
         publisher,
         onCancel(getResult) {
@@ -30360,9 +30360,9 @@ const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 /* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7462);
 /* harmony import */ var _messages_queues_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2599);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(1335);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(8472);
 /* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_11__ = __nccwpck_require__(7450);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(8600);
 
 
 
@@ -30413,7 +30413,7 @@ function suggestWait({ outcome, nodes }, context) {
     if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
         return [];
     return [
-        `**The gate polled only once.** ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_10__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_10__/* .input */ .hF)(context, 'wait', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_11__/* .formatDuration */ .a3)(timeoutMs))}.`,
+        `**The gate polled only once.** ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_10__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_10__/* .input */ .hF)(context, 'wait', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_11__/* .formatDuration */ .a3)(timeoutMs))}.`,
     ];
 }
 
@@ -30479,9 +30479,9 @@ function groupBy(items, keyOf) {
 /* harmony export */   m: () => (/* binding */ describeClusterFailure)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1335);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
 /* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7450);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8600);
 
 
 
@@ -30490,22 +30490,22 @@ const CLUSTER_MESSAGES = {
     'unprobed-members': {
         problem: () => 'the cluster has more members than were probed',
         detail: (members) => `Could not match every member to a probed node: ${members}`,
-        remediation: (context) => `Add every member to ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
+        remediation: (context) => `Add every member to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If a host runs several nodes, list each with its port, as in \`kv01:9324, kv01:9325\`.`,
     },
     'single-node': {
         problem: () => 'only one node is listed, and there may be more',
         detail: () => 'A lone address could be a load balancer in front of other nodes',
-        remediation: (context) => `Add the other nodes to ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+        remediation: (context) => `Add the other nodes to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}. If the cluster really has just one, set ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
     'discovery-incomplete': {
         problem: () => 'discovery kept finding new members',
         detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
-        remediation: (context) => `Add the discovered members to ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
+        remediation: (context) => `Add the discovered members to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
     },
     'too-many-nodes': {
         problem: () => `the cluster exceeds the limit of ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm)} nodes`,
         detail: () => `The Raft ports reported over ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm)} nodes, or a member list over ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_MEMBER_LIST_BYTES */ .fF / 2 ** 20} MiB`,
-        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, check that no node is missing from ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}, and set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
+        remediation: (context) => `If your cluster is smaller, another service may be answering on the Raft port. In that case, check that no node is missing from ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')}, and set ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     },
 };
 const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(members, limit));
@@ -30584,12 +30584,12 @@ const groupByStatus = (nodes) => [
 /* harmony export */   sU: () => (/* binding */ adviseOnLookup)
 /* harmony export */ });
 /* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2996);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8600);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1335);
 /* harmony import */ var _node_remediations_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7462);
 
 
 
-const checkClocks = (context) => `Check the clocks of ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)} and the nodes: elastickv rejects a signature if they differ by over 15 minutes.`;
+const checkClocks = (context) => `Check the clocks of ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)} and the nodes: elastickv rejects a signature if they differ by over 15 minutes.`;
 const PRESERVE_HEADERS = 'A reverse proxy must preserve the Authorization header and the Host header, including its port (in nginx, `$http_host`).';
 function adviseOnLookup(queue, evaluation, context) {
     const { state, failure } = queue;
@@ -30600,15 +30600,15 @@ function adviseOnLookup(queue, evaluation, context) {
     if ((0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .isThrottled */ .B5)(queue))
         return 'A proxy is probably limiting the request rate. Try again in a minute, or raise its limit.';
     if (state === 'unexpected-response')
-        return `That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`;
+        return `That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`;
     if (!(0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(evaluation))
         return 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
     if (state === 'no-response')
         return `Try again in a minute. If the cluster is slow, set ${(0,_node_remediations_js__WEBPACK_IMPORTED_MODULE_1__/* .suggestTimeout */ .QD)(context)}.`;
     if (failure?.body?.includes('leader address not found'))
-        return `Without \`--raftSqsMap\`, only the leader can answer, and it didn't. Check that the leader serves SQS and is in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers')}, then try again.`;
+        return `Without \`--raftSqsMap\`, only the leader can answer, and it didn't. Check that the leader serves SQS and is in ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers')}, then try again.`;
     return failure?.body?.includes('leader')
-        ? `A leader election may still be under way. Try again in a minute, or set ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'wait', '5m')}.`
+        ? `A leader election may still be under way. Try again in a minute, or set ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'wait', '5m')}.`
         : 'Read the log of that node, and of any reverse proxy in front of it.';
 }
 function checkCredentials(context) {
@@ -30616,7 +30616,7 @@ function checkCredentials(context) {
         ? 'the environment variables `HTFIFO_ACCESS_KEY_ID` and `HTFIFO_SECRET_ACCESS_KEY`'
         : 'the inputs `access-key-id` and `secret-access-key`';
     if (context.inputs.credentials)
-        return `elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. ${PRESERVE_HEADERS}`;
+        return `elastickv rejected the credentials. Compare ${names} with its \`--sqsCredentialsFile\`, and ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'region')} with its \`--sqsRegion\`. ${PRESERVE_HEADERS}`;
     return `elastickv requires authentication. Set ${names} to a key from its \`--sqsCredentialsFile\`.${context.isCli ? '' : ' Store both values as secrets.'}`;
 }
 
@@ -30635,9 +30635,9 @@ function checkCredentials(context) {
 /* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(3767);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1335);
 /* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2087);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8600);
 
 
 
@@ -30646,7 +30646,7 @@ function checkCredentials(context) {
 
 
 function describeScope({ outcome, nodes, discovery }, context) {
-    const peers = (0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers');
+    const peers = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers');
     if (discovery === 'members') {
         const discovered = nodes.filter(({ isListed }) => !isListed);
         const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error');
@@ -30675,7 +30675,7 @@ function warnAboutAliases({ nodes }, context) {
         return [];
     const more = others.length > 0 ? ` ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(others.flat())} share addresses too.` : '';
     return [
-        `**A node may be missing.** ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(aliases)} resolve to the same address, ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .code */ .aY)((0,_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .hostOf */ .w4)(aliases[0]))}, so they count as one node.${more} Check their DNS records, and their spelling in ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers')}.`,
+        `**A node may be missing.** ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(aliases)} resolve to the same address, ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .code */ .aY)((0,_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .hostOf */ .w4)(aliases[0]))}, so they count as one node.${more} Check their DNS records, and their spelling in ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers')}.`,
     ];
 }
 function warnAboutSeparateClusters({ nodes, separateNodes }, context) {
@@ -30683,7 +30683,7 @@ function warnAboutSeparateClusters({ nodes, separateNodes }, context) {
     if (!separateNodes || hasFailed)
         return [];
     return [
-        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .upperFirst */ .Zb)((0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers'))} spans separate clusters.** ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(separateNodes)} have no member in common, so neither sees the other's messages. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers'))} spans separate clusters.** ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(separateNodes)} have no member in common, so neither sees the other's messages. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     ];
 }
 function describeMembership(evaluation) {
@@ -30834,10 +30834,10 @@ function describeStates(nodes, limit) {
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1335);
 /* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2087);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
 /* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7450);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8600);
 
 
 
@@ -30845,12 +30845,12 @@ function describeStates(nodes, limit) {
 
 
 const MESSAGES_AT_RISK = "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable.";
-const adviseUpgrade = (context) => `First check whether the cluster has partitioned queues. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}
+const adviseUpgrade = (context) => `First check whether the cluster has partitioned queues. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}
 - **None:** upgrade one node at a time, only while all others are up.
 - **Any, or unsure:** ${MESSAGES_AT_RISK}`;
-const suggestTimeout = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'timeout', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
-const peers = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers');
-const downRunbook = (context) => (0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-down');
+const suggestTimeout = (context) => (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'timeout', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
+const peers = (context) => (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers');
+const downRunbook = (context) => (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-down');
 const checkProcess = (context) => `Check whether elastickv is running there, and read its log. Don't restart the other nodes. ${downRunbook(context)}`;
 const useScheme = (scheme) => (context, nodes) => {
     const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .addressWithPort */ .s$)(url)}`);
@@ -30861,37 +30861,37 @@ const useSqsPort = (context, nodes) => {
     return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ` (usually port ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_SQS_PORT */ .Ls})`}.`;
 };
 const checkResponder = (context, nodes) => nodes.some(({ proxy }) => proxy)
-    ? `Another service or ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
+    ? `Another service or ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
     : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`;
 const bypassProxy = (context, nodes) => {
     const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)]);
     const setting = context.isCli
         ? `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
         : `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
-    return `To bypass ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}'s proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
+    return `To bypass ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}'s proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
 };
 const REMEDIATIONS = {
-    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
     'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
-    'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
-    'all-refused': (context) => `Every node refused the connection, so the port may be wrong. Compare ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
-    'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting, or may lack \`--sqsAddress\`. Check that flag first. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
+    'all-refused': (context) => `Every node refused the connection, so the port may be wrong. Compare ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
+    'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting, or may lack \`--sqsAddress\`. Check that flag first. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
     'tunnel-refused': () => 'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
     reset: checkProcess,
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
     'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
-    'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}. ${downRunbook(context)}`,
+    'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}. ${downRunbook(context)}`,
     'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
-    'down-behind-proxy': (context, nodes) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .upperFirst */ .Zb)((0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
+    'down-behind-proxy': (context, nodes) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
     'too-old': (context, _nodes, queuesAtRisk = []) => queuesAtRisk.length > 0
-        ? `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameQueues */ .OV)(queuesAtRisk)} ${queuesAtRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`
+        ? `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameQueues */ .OV)(queuesAtRisk)} ${queuesAtRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`
         : adviseUpgrade(context),
-    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
+    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
     'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes.`,
-    'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
-    'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)} can resolve.`,
+    'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
+    'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)} can resolve.`,
     'expects-http': (context, nodes) => `${useScheme('http')(context, nodes)} If you expected TLS, use the address of your reverse proxy instead.`,
     'expects-https': useScheme('https'),
     'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
@@ -30904,8 +30904,8 @@ const REMEDIATIONS = {
     'invalid-body': checkResponder,
     'oversized-body': checkResponder,
     'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
-    'missing-capability': (context) => `Check the spelling of ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
-    'raft-unavailable': (context) => `Check that ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port')} is the port that the nodes use. Never open it to ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}: it gives full access to the data. ${(0,_text_references_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-raft-port-does-not-answer')}`,
+    'missing-capability': (context) => `Check the spelling of ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
+    'raft-unavailable': (context) => `Check that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port')} is the port that the nodes use. Never open it to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}: it gives full access to the data. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-raft-port-does-not-answer')}`,
 };
 const STEP_IGNORES_DETAIL = [
     'too-old',
@@ -30966,9 +30966,9 @@ const nowDown = (earlier) => ({
 /* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6200);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(3767);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(1335);
 /* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(2087);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_references_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8600);
 /* harmony import */ var _lookup_remediations_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7072);
 /* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
 
@@ -31003,7 +31003,7 @@ const NOT_CONFIRMED = {
     many: 'are not confirmed as partitioned',
 };
 function warnAboutQueues(verdict, context) {
-    const option = (0,_text_references_js__WEBPACK_IMPORTED_MODULE_6__/* .input */ .hF)(context, 'queues');
+    const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_6__/* .input */ .hF)(context, 'queues');
     if (verdict.outcome === 'passed-with-warning')
         return [
             `The release can proceed because everything in ${option} already exists: ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameQueues */ .OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
@@ -31018,7 +31018,7 @@ function warnAboutQueues(verdict, context) {
 function explainQueues(verdict, context) {
     if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_1__/* .hasOnlyOutages */ .H_)(verdict))
         return [];
-    const option = (0,_text_references_js__WEBPACK_IMPORTED_MODULE_6__/* .input */ .hF)(context, 'queues');
+    const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_6__/* .input */ .hF)(context, 'queues');
     const rule = `The gate tolerates a node that is down only if everything in ${option} already exists as a partitioned queue.`;
     return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
         const names = (0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameQueues */ .OV)(queues);
@@ -31046,7 +31046,7 @@ function explainLookup(queue, verdict, context) {
 
 /***/ }),
 
-/***/ 6526:
+/***/ 9944:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -31120,6 +31120,39 @@ const noun = (label, predicate) => ({
     count: (count) => `${count} ${lowerFirst(label)}${count === 1 ? '' : 's'}`,
     predicate: () => predicate,
 });
+
+
+/***/ }),
+
+/***/ 1335:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   hF: () => (/* binding */ input),
+/* harmony export */   l7: () => (/* binding */ runbook),
+/* harmony export */   lj: () => (/* binding */ runner)
+/* harmony export */ });
+/* unused harmony export RUNBOOK_SECTIONS */
+/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2087);
+
+function input({ isCli }, name, value) {
+    if (name === 'peers' && isCli)
+        return 'the node list';
+    const label = isCli ? `--${name}` : name;
+    return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(value ? `${label}${isCli ? '' : ':'} ${value}` : label);
+}
+const runner = ({ isCli }) => (isCli ? 'this machine' : 'this runner');
+const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
+    'a-node-is-too-old',
+    'a-node-is-down',
+    'the-sqs-port-is-closed',
+    'restart-or-upgrade-nodes',
+    'a-raft-port-does-not-answer',
+    'a-node-is-not-in-the-cluster',
+    'elastickv-refuses-to-create-the-queue',
+    'a-queue-loses-or-repeats-messages',
+]));
+const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section})`;
 
 
 /***/ }),
@@ -31215,39 +31248,6 @@ const formatCount = (count) => count.toLocaleString('en-US');
 
 /***/ }),
 
-/***/ 8600:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   hF: () => (/* binding */ input),
-/* harmony export */   l7: () => (/* binding */ runbook),
-/* harmony export */   lj: () => (/* binding */ runner)
-/* harmony export */ });
-/* unused harmony export RUNBOOK_SECTIONS */
-/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2087);
-
-function input({ isCli }, name, value) {
-    if (name === 'peers' && isCli)
-        return 'the node list';
-    const label = isCli ? `--${name}` : name;
-    return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(value ? `${label}${isCli ? '' : ':'} ${value}` : label);
-}
-const runner = ({ isCli }) => (isCli ? 'this machine' : 'this runner');
-const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
-    'a-node-is-too-old',
-    'a-node-is-down',
-    'the-sqs-port-is-closed',
-    'restart-or-upgrade-nodes',
-    'a-raft-port-does-not-answer',
-    'a-node-is-not-in-the-cluster',
-    'elastickv-refuses-to-create-the-queue',
-    'a-queue-loses-or-repeats-messages',
-]));
-const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section})`;
-
-
-/***/ }),
-
 /***/ 4937:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
@@ -31268,8 +31268,8 @@ var headline = __nccwpck_require__(9819);
 var membership = __nccwpck_require__(6955);
 // EXTERNAL MODULE: ./src/report/messages/queues.ts
 var queues = __nccwpck_require__(2599);
-// EXTERNAL MODULE: ./src/report/messages/run.ts
-var run = __nccwpck_require__(6526);
+// EXTERNAL MODULE: ./src/report/messages/run-errors.ts
+var run_errors = __nccwpck_require__(9944);
 // EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
 var node_descriptions = __nccwpck_require__(9879);
 // EXTERNAL MODULE: ./src/report/text/markdown.ts
@@ -31327,7 +31327,7 @@ function describeVerdict(verdict, context, timeline) {
             failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),
         },
         advice: (0,advice_list/* advise */.T)(verdict, context),
-        closing: outcome === 'failed' && !context.isCli ? run/* HOW_TO_RERUN */["if"] : '',
+        closing: outcome === 'failed' && !context.isCli ? run_errors/* HOW_TO_RERUN */["if"] : '',
         inputWarnings: warnings,
         timeline,
         footer: [
@@ -31339,10 +31339,10 @@ function describeVerdict(verdict, context, timeline) {
 }
 function describeCancellation(lastPoll, context, timeline) {
     if (!lastPoll)
-        return { ...run/* CANCELED */.wS, inputWarnings: context.inputs.warnings };
+        return { ...run_errors/* CANCELED */.wS, inputWarnings: context.inputs.warnings };
     return {
         ...describeVerdict(lastPoll, context, timeline),
-        headline: `${run/* CANCELED */.wS.headline}. Last poll: ${(0,headline/* summarize */.e)(lastPoll, context.inputs.capability)}`,
+        headline: `${run_errors/* CANCELED */.wS.headline}. Last poll: ${(0,headline/* summarize */.e)(lastPoll, context.inputs.capability)}`,
     };
 }
 

@@ -1,10 +1,10 @@
 import type { Context } from '../model.ts'
 import { checkClocks, PRESERVE_HEADERS } from '../report/messages/lookup-remediations.ts'
 import { adviseUpgrade, suggestTimeout } from '../report/messages/node-remediations.ts'
+import { runbook } from '../report/text/inputs-and-links.ts'
 import { code } from '../report/text/markdown.ts'
 import { nameNode } from '../report/text/names.ts'
 import { formatDuration } from '../report/text/numbers.ts'
-import { runbook } from '../report/text/references.ts'
 import type { CanaryInputs, Failure, FailureCode } from './model.ts'
 
 /** The report context, with the canary's inputs. */

@@ -1,6 +1,6 @@
 import * as core from '@actions/core'
 import type { Invocation } from '../model.ts'
-import { TRUNCATION_NOTICE } from '../report/messages/run.ts'
+import { TRUNCATION_NOTICE } from '../report/messages/run-errors.ts'
 import type { Report } from '../report/report.ts'
 import { toLogLine, toPlainText } from '../report/text/markdown.ts'
 

@@ -8,9 +8,9 @@ import { describeStates, detailOf } from './messages/node-descriptions.ts'
 import { needsDetail, REMEDIATIONS } from './messages/node-remediations.ts'
 import { explainQueues } from './messages/queues.ts'
 import { lowerFirst, upperFirst } from './text/english.ts'
+import { input } from './text/inputs-and-links.ts'
 import { nameNodes } from './text/names.ts'
 import { formatDuration } from './text/numbers.ts'
-import { input } from './text/references.ts'
 
 /** Says what to do, in order. Each item names the nodes, their state, and one safe first step. */
 export function advise(verdict: Verdict, context: Context): string[] {

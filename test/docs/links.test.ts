@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { RUNBOOK_SECTIONS } from '../../src/report/text/references.ts'
+import { RUNBOOK_SECTIONS } from '../../src/report/text/inputs-and-links.ts'
 
 /** Reads a page without its code blocks, where # starts a comment. */
 const readPage = (file: string) => readFileSync(file, 'utf8').replace(/^ *```.*?^ *```$/gms, '')

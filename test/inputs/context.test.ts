@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { readContext } from '../../src/inputs/context.ts'
-import { runbook } from '../../src/report/text/references.ts'
+import { runbook } from '../../src/report/text/inputs-and-links.ts'
 import { inputsOf } from '../builders/inputs.ts'
 
 test("the context has the runbook of the action's own repository, and the runner's no_proxy", ({

@@ -6,9 +6,9 @@ import {
   MAX_NODES,
   MAX_WAVES,
 } from '../../model.ts'
+import { input } from '../text/inputs-and-links.ts'
 import { nameMembers } from '../text/names.ts'
 import { formatCount } from '../text/numbers.ts'
-import { input } from '../text/references.ts'
 
 interface ClusterMessage {
   /** A lowercase clause for the headline and the advice. */

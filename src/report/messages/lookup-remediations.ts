@@ -1,6 +1,6 @@
 import type { Context, Evaluation, Queue } from '../../model.ts'
 import { hasMajority, isThrottled } from '../../policy/queues.ts'
-import { input, runner } from '../text/references.ts'
+import { input, runner } from '../text/inputs-and-links.ts'
 import { suggestTimeout } from './node-remediations.ts'
 
 /** The remediation for `RequestTimeTooSkewed`. The canary gives the same. */

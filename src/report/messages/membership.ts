@@ -3,9 +3,9 @@ import type { Context, Evaluation, Verdict } from '../../model.ts'
 import { endpointOf, hostOf, isLoopback } from '../../policy/identity.ts'
 import { groupBy } from '../group-by.ts'
 import { upperFirst } from '../text/english.ts'
+import { input, runbook } from '../text/inputs-and-links.ts'
 import { code } from '../text/markdown.ts'
 import { nameNodes } from '../text/names.ts'
-import { input, runbook } from '../text/references.ts'
 
 /** A neutral remark for when discovery found nodes missing from the list, or didn't verify a pass. */
 export function describeScope({ outcome, nodes, discovery }: Verdict, context: Context): string {

@@ -1,10 +1,10 @@
 import type { NodeFailureCode } from '../../failure-kinds.ts'
 import { type Context, type Queue, type RequiredNode, USUAL_SQS_PORT } from '../../model.ts'
 import { upperFirst } from '../text/english.ts'
+import { input, runbook, runner } from '../text/inputs-and-links.ts'
 import { code } from '../text/markdown.ts'
 import { addressWithPort, nameMembers, nameQueues } from '../text/names.ts'
 import { formatDuration } from '../text/numbers.ts'
-import { input, runbook, runner } from '../text/references.ts'
 
 /** One safe first step for the nodes that need it. */
 type Remediation = (context: Context, nodes: RequiredNode[], queuesAtRisk?: Queue[]) => string
