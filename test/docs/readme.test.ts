@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { listed, OLD, reporting } from '../builders/nodes.ts'
+import { listed, OLD } from '../builders/nodes.ts'
 import { summaryOf } from '../helpers/summary.ts'
 
 const readme = readFileSync('README.md', 'utf8')
@@ -16,10 +16,7 @@ test('the README has every input and its default', () => {
 
 test.each([
   ['passing', [listed('kv01'), listed('kv02'), listed('kv03')]],
-  [
-    'failing',
-    reporting(['kv01', 'kv02', 'kv03'], [listed('kv01'), listed('kv02', OLD), listed('kv03')]),
-  ],
+  ['failing', [listed('kv01'), listed('kv02', OLD), listed('kv03')]],
 ])('the README shows the current summary of a %s run', (_, nodes) => {
   // As headings, these would look like sections of the README.
   const sample = summaryOf(nodes).replace(/^#+ (.*)$/gm, '**$1**')
