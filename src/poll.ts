@@ -27,6 +27,7 @@ export async function pollCluster(
     const evaluation = evaluate(probed, inputs.raft.mode)
     history = remember(history, probed, evaluation.nodes)
 
+    // A pass that relies on `queues` always rests on this poll's own lookup.
     const dependsOnQueues = hasOnlyOutages(evaluation)
     if (dependsOnQueues) queues = await confirmQueues(evaluation, inputs, network)
     const willRetry =

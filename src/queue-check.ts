@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Evaluation, type Inputs, isReady, type Queue } from './model.ts'
+import { type ClusterNode, type Evaluation, type Inputs, isReady, type Queue } from './model.ts'
 import { findQueuesAtRisk, findRetryable, mergeAnswers } from './policy/queues.ts'
 import { withDeadline } from './probe/deadline.ts'
 import type { Network } from './probe/http.ts'
@@ -19,20 +19,22 @@ export async function confirmQueues(
 ): Promise<Queue[]> {
   const endsAt = performance.now() + ELECTION_GRACE_MS
   let queues = inputs.queues.map(toUnchecked)
-  let names = inputs.queues
-  const nodes = evaluation.nodes.filter(isReady)
-  for (;;) {
-    const answers = await Promise.all(
-      nodes.map((node) => lookUpQueues(node, names, inputs, network)),
-    )
-    queues = mergeAnswers([...queues, ...answers.flat()], evaluation)
-    const retryable = findRetryable(queues, answers.flat(), evaluation)
-    if (retryable.length === 0 || performance.now() >= endsAt) return queues
 
-    const hasProgressed = retryable.length < names.length
-    if (!hasProgressed) await sleep(LOOKUP_INTERVAL_MS)
-    names = retryable
+  // Each node is retried on its own, so that one that hangs doesn't use up the others' time.
+  async function query(node: ClusterNode): Promise<void> {
+    for (let names = inputs.queues; names.length > 0; ) {
+      const answers = await lookUpQueues(node, names, inputs, network)
+      queues = mergeAnswers([...queues, ...answers], evaluation)
+
+      const findNext = () =>
+        performance.now() < endsAt ? findRetryable(queues, answers, evaluation) : []
+      const hasProgressed = answers.some(({ state }) => state === 'partitioned')
+      if (!hasProgressed && findNext().length > 0) await sleep(LOOKUP_INTERVAL_MS)
+      names = findNext() // Another node may have answered during the pause.
+    }
   }
+  await Promise.all(evaluation.nodes.filter(isReady).map(query))
+  return queues
 }
 
 /**

@@ -28095,7 +28095,13 @@ const PRECEDENCE = {
 };
 function mergeAnswers(answers, evaluation) {
     const atRisk = new Set(findQueuesAtRisk(answers, evaluation));
-    const rankOf = (answer) => atRisk.has(answer) ? -1 : PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state];
+    function rankOf(answer) {
+        if (atRisk.has(answer))
+            return -1;
+        if (isThrottled(answer))
+            return PRECEDENCE.unavailable;
+        return PRECEDENCE[answer.state];
+    }
     const best = new Map();
     for (const answer of answers) {
         const other = best.get(answer.name);
@@ -28107,11 +28113,13 @@ function mergeAnswers(answers, evaluation) {
 const findQueuesAtRisk = (answers, evaluation) => hasOldNode(evaluation) ? answers.filter(({ state }) => state === 'partitioned') : [];
 const hasOldNode = ({ nodes }) => nodes.some(({ health, earlierNotReady }) => [health.failure?.code, earlierNotReady?.code].includes('too-old'));
 function findRetryable(queues, answers, evaluation) {
+    const isSettled = queues.some(({ state }) => FINAL_STATES.includes(state));
+    if (isSettled || !hasMajority(evaluation))
+        return [];
     const transient = new Set(answers.filter(isTransient).map(({ name }) => name));
-    const unconfirmed = queues.filter(({ state }) => state !== 'partitioned');
-    const canRecover = hasMajority(evaluation) &&
-        unconfirmed.every(({ name, state }) => transient.has(name) && !FINAL_STATES.includes(state));
-    return canRecover ? unconfirmed.map(({ name }) => name) : [];
+    return queues
+        .filter(({ name, state }) => state !== 'partitioned' && transient.has(name))
+        .map(({ name }) => name);
 }
 const FINAL_STATES = ['missing', 'not-partitioned', 'unauthorized'];
 const isTransient = ({ failure }) => failure !== undefined && TRANSIENT_CODES.includes(failure.code);
@@ -30038,19 +30046,19 @@ const LOOKUP_INTERVAL_MS = 250;
 async function confirmQueues(evaluation, inputs, network) {
     const endsAt = performance.now() + ELECTION_GRACE_MS;
     let queues = inputs.queues.map(toUnchecked);
-    let names = inputs.queues;
-    const nodes = evaluation.nodes.filter(model/* isReady */.i_);
-    for (;;) {
-        const answers = await Promise.all(nodes.map((node) => lookUpQueues(node, names, inputs, network)));
-        queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers.flat()], evaluation);
-        const retryable = (0,policy_queues/* findRetryable */.S2)(queues, answers.flat(), evaluation);
-        if (retryable.length === 0 || performance.now() >= endsAt)
-            return queues;
-        const hasProgressed = retryable.length < names.length;
-        if (!hasProgressed)
-            await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
-        names = retryable;
+    async function query(node) {
+        for (let names = inputs.queues; names.length > 0;) {
+            const answers = await lookUpQueues(node, names, inputs, network);
+            queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers], evaluation);
+            const findNext = () => performance.now() < endsAt ? (0,policy_queues/* findRetryable */.S2)(queues, answers, evaluation) : [];
+            const hasProgressed = answers.some(({ state }) => state === 'partitioned');
+            if (!hasProgressed && findNext().length > 0)
+                await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
+            names = findNext();
+        }
     }
+    await Promise.all(evaluation.nodes.filter(model/* isReady */.i_).map(query));
+    return queues;
 }
 async function previewQueues(evaluation, earlier, inputs, network) {
     const nodes = evaluation.nodes.filter(model/* isReady */.i_);

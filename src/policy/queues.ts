@@ -16,8 +16,11 @@ const PRECEDENCE: Record<QueueState, number> = {
 /** Keeps the answer that takes precedence for each queue, in order of first appearance. */
 export function mergeAnswers(answers: Queue[], evaluation: Evaluation): Queue[] {
   const atRisk = new Set(findQueuesAtRisk(answers, evaluation))
-  const rankOf = (answer: Queue) =>
-    atRisk.has(answer) ? -1 : PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state]
+  function rankOf(answer: Queue): number {
+    if (atRisk.has(answer)) return -1
+    if (isThrottled(answer)) return PRECEDENCE.unavailable // A real rejection says more.
+    return PRECEDENCE[answer.state]
+  }
 
   const best = new Map<string, Queue>()
   for (const answer of answers) {
@@ -40,14 +43,14 @@ export const hasOldNode = ({ nodes }: Evaluation): boolean =>
     [health.failure?.code, earlierNotReady?.code].includes('too-old'),
   )
 
-/** Returns the queues to look up again, if transient errors are all that can be in the way. */
+/** Returns the unconfirmed queues that a node failed on transiently, unless a retry can't help. */
 export function findRetryable(queues: Queue[], answers: Queue[], evaluation: Evaluation): string[] {
+  const isSettled = queues.some(({ state }) => FINAL_STATES.includes(state))
+  if (isSettled || !hasMajority(evaluation)) return []
   const transient = new Set(answers.filter(isTransient).map(({ name }) => name))
-  const unconfirmed = queues.filter(({ state }) => state !== 'partitioned')
-  const canRecover =
-    hasMajority(evaluation) &&
-    unconfirmed.every(({ name, state }) => transient.has(name) && !FINAL_STATES.includes(state))
-  return canRecover ? unconfirmed.map(({ name }) => name) : []
+  return queues
+    .filter(({ name, state }) => state !== 'partitioned' && transient.has(name))
+    .map(({ name }) => name)
 }
 
 /** The answers that only elastickv gives, and that another node would repeat. */

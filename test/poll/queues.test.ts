@@ -47,24 +47,25 @@ test('an answer from the leader alone is enough, but one "missing" blocks', asyn
 test('during a leader election, only the unanswered queues are retried, even without `wait`', async () => {
   const cluster = await startLookupCluster(ONE_DOWN, { host })
   let rejections = 2
-  cluster.intercept = (_node, _request, { QueueUrl }) =>
-    QueueUrl.endsWith('bills.fifo') && rejections-- > 0 ? NO_LEADER : undefined
+  let confirmedLookups = 0
+  cluster.intercept = (_node, _request, { QueueUrl }) => {
+    if (QueueUrl.endsWith('orders.fifo')) confirmedLookups++
+    else if (rejections-- > 0) return NO_LEADER
+  }
   expect(await release(cluster, 'orders.fifo, bills.fifo')).toContain('passed-with-warning')
-  expect(cluster.lookups).toHaveLength(6)
+  expect(confirmedLookups).toBe(2)
 })
 
 test('retrying ends after a few seconds', async ({ onTestFinished }) => {
   const cluster = await startLookupCluster(ONE_DOWN, { host })
-  // Each round of two lookups takes 3 s on this clock.
+  // Each lookup takes 1.5 s on this clock.
   const clock = vi
     .spyOn(performance, 'now')
     .mockImplementation(() => 1_500 * cluster.lookups.length)
   onTestFinished(() => clock.mockRestore())
   cluster.intercept = () => NO_LEADER
-  expect([await release(cluster, 'orders.fifo'), cluster.lookups.length]).toEqual([
-    ['failed', 'unavailable'],
-    4,
-  ])
+  expect(await release(cluster, 'orders.fifo')).toEqual(['failed', 'unavailable'])
+  expect(cluster.lookups.length).toBeOneOf([4, 5])
 })
 
 test('without a quorum, nothing is retried', async () => {
@@ -87,6 +88,17 @@ test('200 queues take four connections per node', async () => {
   expect(await release(cluster, addQueues(cluster, 200))).toContain('passed-with-warning')
   expect(cluster.lookups).toHaveLength(400)
   expect(new Set(cluster.lookups.map(({ socket }) => socket)).size).toBe(8)
+})
+
+test('a node that hangs does not hold up the retries on another', async () => {
+  const cluster = await startLookupCluster(ONE_DOWN, { host })
+  const { promise: retried, resolve: onRetry } = Promise.withResolvers()
+  let rejections = 1
+  cluster.intercept = (node) => {
+    if (node === 'n1') return retried
+    return rejections-- > 0 ? NO_LEADER : onRetry(NO_LEADER)
+  }
+  expect(await release(cluster, 'orders.fifo', { timeout: '10m' })).toContain('passed-with-warning')
 })
 
 test('a lookup that hangs, as behind a frozen leader, is retried', async () => {
