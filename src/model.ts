@@ -218,6 +218,10 @@ export interface Queue {
   isClockSkewed?: boolean
 }
 
+/** Whether elastickv said what the queue is, or that there is none. */
+export const isDefinite = ({ state }: Queue): boolean =>
+  state === 'partitioned' || state === 'not-partitioned' || state === 'missing'
+
 /** A queue that already exists with two or more partitions. */
 export type PartitionedQueue = Queue & { state: 'partitioned' }
 

@@ -27704,6 +27704,7 @@ function exitBySignal(signal) {
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   Ls: () => (/* binding */ USUAL_SQS_PORT),
 /* harmony export */   M0: () => (/* binding */ formatAddress),
+/* harmony export */   Nc: () => (/* binding */ isDefinite),
 /* harmony export */   Wq: () => (/* binding */ MAX_WAVES),
 /* harmony export */   YK: () => (/* binding */ MAX_BODY_BYTES),
 /* harmony export */   dz: () => (/* binding */ InputError),
@@ -27734,6 +27735,7 @@ class InputError extends Error {
 class OutputError extends Error {
 }
 const isReady = ({ health }) => health.status === 'advertises';
+const isDefinite = ({ state }) => state === 'partitioned' || state === 'not-partitioned' || state === 'missing';
 
 
 /***/ }),
@@ -29971,8 +29973,8 @@ function sign(request, inputs) {
 
 
 
+
 const CONNECTIONS_PER_NODE = 4;
-const DEFINITE_STATES = ['partitioned', 'not-partitioned', 'missing'];
 async function lookUpQueues(node, names, inputs, network, overall) {
     const answers = [];
     const pending = names.values();
@@ -29991,7 +29993,7 @@ async function lookUpQueues(node, names, inputs, network, overall) {
             network.trace?.(result);
             const answer = { name, node, ...parseLookup(result) };
             answers.push(answer);
-            if (!DEFINITE_STATES.includes(answer.state))
+            if (!(0,model/* isDefinite */.Nc)(answer))
                 lastError = answer;
         }
         connection.close();
@@ -30970,15 +30972,17 @@ const nowDown = (earlier) => ({
 /* harmony export */   ai: () => (/* binding */ explainQueues),
 /* harmony export */   gT: () => (/* binding */ describeQueues)
 /* harmony export */ });
-/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2996);
-/* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6200);
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(3767);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(1335);
-/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(2087);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(8472);
-/* harmony import */ var _lookup_remediations_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7072);
-/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2996);
+/* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6200);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(3767);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(1335);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(2087);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8472);
+/* harmony import */ var _lookup_remediations_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7072);
+/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
+
 
 
 
@@ -30991,10 +30995,10 @@ const nowDown = (earlier) => ({
 function describeQueues(verdict) {
     if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning')
         return '';
-    const isDoubtful = (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasOldNode */ .iK)(verdict);
+    const isDoubtful = (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .hasOldNode */ .iK)(verdict);
     const predicateOf = ({ state }) => isDoubtful && state !== 'partitioned' ? NOT_CONFIRMED : (PREDICATES[state] ?? NOT_CHECKED);
-    const groups = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(verdict.queues, predicateOf);
-    const clauses = [...groups].map(([{ one, many }, queues]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameQueues */ .OV)(queues)} ${queues.length === 1 ? one : many}`);
+    const groups = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(verdict.queues, predicateOf);
+    const clauses = [...groups].map(([{ one, many }, queues]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameQueues */ .OV)(queues)} ${queues.length === 1 ? one : many}`);
     const caveat = groups.has(NOT_CONFIRMED)
         ? " That isn't an all-clear: an old node can hide partitions, and the cluster may have other queues."
         : '';
@@ -31011,25 +31015,25 @@ const NOT_CONFIRMED = {
     many: 'are not confirmed as partitioned',
 };
 function warnAboutQueues(verdict, context) {
-    const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_6__/* .input */ .hF)(context, 'queues');
+    const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'queues');
     if (verdict.outcome === 'passed-with-warning')
         return [
-            `The release can proceed because everything in ${option} already exists: ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameQueues */ .OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
+            `The release can proceed because everything in ${option} already exists: ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameQueues */ .OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
         ];
-    const rejected = verdict.queues.find(_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .isRejected */ .TK);
-    if (verdict.outcome === 'failed' || !rejected)
+    const rejected = verdict.queues.find(_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .isRejected */ .TK);
+    if (verdict.outcome === 'failed' || !rejected || verdict.queues.some(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isDefinite */ .Nc))
         return [];
     return [
         `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
     ];
 }
 function explainQueues(verdict, context) {
-    if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_1__/* .hasOnlyOutages */ .H_)(verdict))
+    if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyOutages */ .H_)(verdict))
         return [];
-    const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_6__/* .input */ .hF)(context, 'queues');
+    const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'queues');
     const rule = `The gate tolerates a node that is down only if everything in ${option} already exists as a partitioned queue.`;
-    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
-        const names = (0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameQueues */ .OV)(queues);
+    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
+        const names = (0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameQueues */ .OV)(queues);
         const isOne = queues.length === 1;
         if (state === 'partitioned')
             return [];
@@ -31042,13 +31046,13 @@ function explainQueues(verdict, context) {
 }
 function explainLookup(queue, verdict, context) {
     const { node, failure } = queue;
-    const step = (0,_lookup_remediations_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnLookup */ .sU)(queue, verdict, context);
+    const step = (0,_lookup_remediations_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseOnLookup */ .sU)(queue, verdict, context);
     if (!node || !failure)
         return step;
     const reason = failure.statusCode
-        ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_7__/* .untrusted */ .bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
-        : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_8__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .describeFailure */ .Ic)(failure));
-    return `The lookup on ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_5__/* .nameNode */ .et)(node)} failed: ${reason}. ${step}`;
+        ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .untrusted */ .bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
+        : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeFailure */ .Ic)(failure));
+    return `The lookup on ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNode */ .et)(node)} failed: ${reason}. ${step}`;
 }
 
 

@@ -1368,6 +1368,7 @@ function exitBySignal(signal) {
 /* harmony export */   Ls: () => (/* binding */ USUAL_SQS_PORT),
 /* harmony export */   M: () => (/* binding */ MAX_QUEUES),
 /* harmony export */   M0: () => (/* binding */ formatAddress),
+/* harmony export */   Nc: () => (/* binding */ isDefinite),
 /* harmony export */   Wq: () => (/* binding */ MAX_WAVES),
 /* harmony export */   YK: () => (/* binding */ MAX_BODY_BYTES),
 /* harmony export */   dz: () => (/* binding */ InputError),
@@ -1397,6 +1398,7 @@ class InputError extends Error {
 class OutputError extends Error {
 }
 const isReady = ({ health }) => health.status === 'advertises';
+const isDefinite = ({ state }) => state === 'partitioned' || state === 'not-partitioned' || state === 'missing';
 
 
 /***/ }),
@@ -3630,8 +3632,8 @@ function sign(request, inputs) {
 
 
 
+
 const CONNECTIONS_PER_NODE = 4;
-const DEFINITE_STATES = ['partitioned', 'not-partitioned', 'missing'];
 async function lookUpQueues(node, names, inputs, network, overall) {
     const answers = [];
     const pending = names.values();
@@ -3650,7 +3652,7 @@ async function lookUpQueues(node, names, inputs, network, overall) {
             network.trace?.(result);
             const answer = { name, node, ...parseLookup(result) };
             answers.push(answer);
-            if (!DEFINITE_STATES.includes(answer.state))
+            if (!(0,model/* isDefinite */.Nc)(answer))
                 lastError = answer;
         }
         connection.close();
@@ -4712,6 +4714,8 @@ __nccwpck_require__.d(__webpack_exports__, {
   aT: () => (/* binding */ warnAboutQueues)
 });
 
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
 // EXTERNAL MODULE: ./src/policy/queues.ts
 var queues = __nccwpck_require__(2996);
 // EXTERNAL MODULE: ./src/policy/verdict.ts + 5 modules
@@ -4775,6 +4779,7 @@ var node_descriptions = __nccwpck_require__(9879);
 
 
 
+
 function describeQueues(verdict) {
     if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning')
         return '';
@@ -4804,7 +4809,7 @@ function warnAboutQueues(verdict, context) {
             `The release can proceed because everything in ${option} already exists: ${(0,text_names/* nameQueues */.OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
         ];
     const rejected = verdict.queues.find(queues/* isRejected */.TK);
-    if (verdict.outcome === 'failed' || !rejected)
+    if (verdict.outcome === 'failed' || !rejected || verdict.queues.some(model/* isDefinite */.Nc))
         return [];
     return [
         `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,

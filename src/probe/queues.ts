@@ -1,4 +1,4 @@
-import type { ClusterNode, Inputs, Queue, QueueState } from '../model.ts'
+import { type ClusterNode, type Inputs, isDefinite, type Queue } from '../model.ts'
 import { type Deadline, withDeadline } from './deadline.ts'
 import {
   type Exchange,
@@ -12,7 +12,6 @@ import { classifyStatus, isServerError } from './http-status.ts'
 import { sign } from './signing.ts'
 
 const CONNECTIONS_PER_NODE = 4
-const DEFINITE_STATES: QueueState[] = ['partitioned', 'not-partitioned', 'missing']
 
 /**
  * Looks up queues on one node, with `timeout` per request, and returns one answer per queue.
@@ -48,7 +47,7 @@ export async function lookUpQueues(
       network.trace?.(result)
       const answer = { name, node, ...parseLookup(result) }
       answers.push(answer)
-      if (!DEFINITE_STATES.includes(answer.state)) lastError = answer
+      if (!isDefinite(answer)) lastError = answer
     }
     connection.close()
   }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { describeVerdict } from '../../src/report/verdict-report.ts'
 import { contextOf } from '../builders/inputs.ts'
+import { listed, verdictOf } from '../builders/nodes.ts'
 import { NO_LEADER, startLookupCluster } from '../fakes/lookup-cluster.ts'
 import { poll } from '../helpers/poll.ts'
 
@@ -41,6 +42,15 @@ test.each([
   const { outcome, lookups, warnings, advice } = await check(['ready', 'ready'], responses)
   expect([outcome, lookups.length, advice]).toEqual(['passed', 2, []])
   expect(warnings.join()).toMatch(warning)
+})
+
+test('a rejection is no warning if another node answered before it ran out of time', () => {
+  const queues = [
+    { name: 'a.fifo', state: 'partitioned' },
+    { name: 'b.fifo', state: 'unexpected-response' },
+  ]
+  const verdict = verdictOf([listed('kv1'), listed('kv2')], { queues })
+  expect(describeVerdict(verdict, contextOf()).warnings).toEqual([])
 })
 
 test('the lookup ends after one timeout, and the rest is unchecked', async () => {

@@ -1,4 +1,4 @@
-import type { Context, Queue, QueueState, Verdict } from '../../model.ts'
+import { type Context, isDefinite, type Queue, type QueueState, type Verdict } from '../../model.ts'
 import { hasOldNode, isRejected } from '../../policy/queues.ts'
 import { hasOnlyOutages } from '../../policy/verdict.ts'
 import { groupBy } from '../group-by.ts'
@@ -47,7 +47,7 @@ export function warnAboutQueues(verdict: Verdict, context: Context): string[] {
       `The release can proceed because everything in ${option} already exists: ${nameQueues(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
     ]
   const rejected = verdict.queues.find(isRejected)
-  if (verdict.outcome === 'failed' || !rejected) return []
+  if (verdict.outcome === 'failed' || !rejected || verdict.queues.some(isDefinite)) return []
   return [
     `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
   ]
