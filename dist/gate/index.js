@@ -1046,7 +1046,9 @@ function annotate({ tone, headline }, body, { isCli }) {
 }
 function truncate(text) {
     const ending = `\n\n${run_errors/* TRUNCATION_NOTICE */.lX}`;
-    return text.slice(0, MAX_LENGTH - ending.length).replace(/\n.*$/, '') + ending;
+    const start = text.slice(0, MAX_LENGTH - ending.length);
+    const wholeItems = /^.*(?=\n[^ -])/s.exec(start)?.[0];
+    return (wholeItems ?? start).trimEnd() + ending;
 }
 
 // EXTERNAL MODULE: ./src/report/text/numbers.ts
@@ -1287,9 +1289,12 @@ class Publisher {
         const body = [...paragraphs, closing].filter(Boolean).join('\n\n');
         if (!body)
             return;
-        const isAnnotationComplete = this.#canUseCommands && annotate(report, body, this.#invocation);
-        if (!isAnnotationComplete)
-            log.write(`\n${body}`);
+        if (this.#canUseCommands) {
+            const hasFit = annotate(report, body, this.#invocation);
+            if (hasFit)
+                return;
+        }
+        log.write(`\n${body}`);
     }
 }
 
@@ -4864,7 +4869,7 @@ const TRUNCATION_NOTICE = 'This is only the start. The log and the job summary h
 const CANCELED = {
     tone: 'failure',
     headline: 'Failed: the run was canceled',
-    advice: ['No poll had finished, so nothing is known about the nodes.'],
+    advice: ['No poll had finished, so there is no result to show.'],
 };
 function describeError(error, { isCli }) {
     if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .InputError */ .dz)

@@ -16,8 +16,10 @@ export function annotate({ tone, headline }: Report, body: string, { isCli }: In
   return fits
 }
 
-/** Cuts at the end of a line if there is one, so that a step keeps its safety condition. */
+/** Cuts between items if it can, so that no step loses its safety condition or one of its branches. */
 function truncate(text: string): string {
   const ending = `\n\n${TRUNCATION_NOTICE}`
-  return text.slice(0, MAX_LENGTH - ending.length).replace(/\n.*$/, '') + ending
+  const start = text.slice(0, MAX_LENGTH - ending.length)
+  const wholeItems = /^.*(?=\n[^ -])/s.exec(start)?.[0]
+  return (wholeItems ?? start).trimEnd() + ending
 }

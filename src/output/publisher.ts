@@ -71,7 +71,10 @@ export class Publisher {
     }
   }
 
-  /** Writes a result everywhere. If this throws, neither the summary nor an output claims a pass. */
+  /**
+   * Writes a result everywhere, except that `--json` replaces the log. If this throws, neither the
+   * summary nor an output claims a pass.
+   */
   publish(result: Result, log = this.#invocation.isJson ? undefined : this.log): void {
     const { report, outputs = {}, successOutput, toJson = () => toJsonDocument(report) } = result
     const summary = renderSummary(report, new Date())
@@ -122,7 +125,10 @@ export class Publisher {
     const paragraphs = tone === 'failure' ? [steps, ...warnings] : [...warnings, steps]
     const body = [...paragraphs, closing].filter(Boolean).join('\n\n')
     if (!body) return
-    const isAnnotationComplete = this.#canUseCommands && annotate(report, body, this.#invocation)
-    if (!isAnnotationComplete) log.write(`\n${body}`)
+    if (this.#canUseCommands) {
+      const hasFit = annotate(report, body, this.#invocation)
+      if (hasFit) return // The runner shows annotations in the log.
+    }
+    log.write(`\n${body}`)
   }
 }

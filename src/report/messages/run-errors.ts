@@ -14,7 +14,7 @@ export const TRUNCATION_NOTICE =
 export const CANCELED: Report = {
   tone: 'failure',
   headline: 'Failed: the run was canceled',
-  advice: ['No poll had finished, so nothing is known about the nodes.'],
+  advice: ['No poll had finished, so there is no result to show.'],
 }
 
 /** Builds the report of an error that ended the run. */
