@@ -30698,7 +30698,7 @@ function warnAboutSeparateClusters({ nodes, separateNodes }, context) {
     if (!separateNodes || hasFailed)
         return [];
     return [
-        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers'))} spans separate clusters.** ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(separateNodes)} have no member in common, so neither sees the other's messages. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers'))} spans separate clusters.** ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(separateNodes)} report no member in common, so messages sent through one may never reach the other. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     ];
 }
 function describeMembership(evaluation) {
@@ -30799,7 +30799,7 @@ const DESCRIPTIONS = {
     ],
     'membership-mismatch': [
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.membershipError,
-        ({ members, cause }) => `${cause && `${cause}. `}Reports the members ${members}`,
+        ({ members, cause }) => `${cause && `${cause}. `}Reported the members ${members}`,
     ],
     'raft-unavailable': [
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.membershipError,
@@ -30892,7 +30892,7 @@ const REMEDIATIONS = {
     'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
     'all-refused': (context) => `Every node refused the connection, so the port may be wrong. Compare ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
-    'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting, or may lack \`--sqsAddress\`. Check that flag first. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
+    'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting. First check its \`--sqsAddress\` flag, which may be missing or have another port. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
     'tunnel-refused': () => 'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
     reset: checkProcess,
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,

@@ -52,7 +52,7 @@ function warnAboutSeparateClusters(
   const hasFailed = nodes.some(({ failure }) => failure?.code === 'membership-mismatch')
   if (!separateNodes || hasFailed) return []
   return [
-    `**${upperFirst(input(context, 'peers'))} spans separate clusters.** ${nameNodes(separateNodes)} have no member in common, so neither sees the other's messages. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
+    `**${upperFirst(input(context, 'peers'))} spans separate clusters.** ${nameNodes(separateNodes)} report no member in common, so messages sent through one may never reach the other. If that is intended, check each cluster separately. If not, don't create queues or restart any node yet. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
   ]
 }
 

@@ -95,7 +95,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
 
   'membership-mismatch': [
     STATUS.membershipError,
-    ({ members, cause }) => `${cause && `${cause}. `}Reports the members ${members}`,
+    ({ members, cause }) => `${cause && `${cause}. `}Reported the members ${members}`,
   ],
   'raft-unavailable': [
     STATUS.membershipError,

@@ -68,7 +68,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'all-refused': (context) =>
     `Every node refused the connection, so the port may be wrong. Compare ${input(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'sqs-port-closed': (context) =>
-    `Don't restart elastickv yet: it may still be starting, or may lack \`--sqsAddress\`. Check that flag first. ${runbook(context, 'the-sqs-port-is-closed')}`,
+    `Don't restart elastickv yet: it may still be starting. First check its \`--sqsAddress\` flag, which may be missing or have another port. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'tunnel-refused': () =>
     'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
   reset: checkProcess,
