@@ -27627,8 +27627,8 @@ class Publisher {
         if (!body)
             return;
         if (this.#canUseCommands) {
-            const hasFit = annotate(report, body, this.#invocation);
-            if (hasFit)
+            const isComplete = annotate(report, body, this.#invocation);
+            if (isComplete)
                 return;
         }
         log.write(`\n${body}`);
@@ -31000,8 +31000,10 @@ const nowDown = (earlier) => ({
 function describeQueues(verdict) {
     if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning')
         return '';
-    const isDoubtful = (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .hasOldNode */ .iK)(verdict);
-    const predicateOf = ({ state }) => isDoubtful && state !== 'partitioned' ? NOT_CONFIRMED : (PREDICATES[state] ?? NOT_CHECKED);
+    const mayHidePartitions = (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .hasOldNode */ .iK)(verdict);
+    const predicateOf = ({ state }) => mayHidePartitions && state !== 'partitioned'
+        ? NOT_CONFIRMED
+        : (PREDICATES[state] ?? NOT_CHECKED);
     const groups = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(verdict.queues, predicateOf);
     const clauses = [...groups].map(([{ one, many }, queues]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameQueues */ .OV)(queues)} ${queues.length === 1 ? one : many}`);
     const caveat = groups.has(NOT_CONFIRMED)

@@ -1290,8 +1290,8 @@ class Publisher {
         if (!body)
             return;
         if (this.#canUseCommands) {
-            const hasFit = annotate(report, body, this.#invocation);
-            if (hasFit)
+            const isComplete = annotate(report, body, this.#invocation);
+            if (isComplete)
                 return;
         }
         log.write(`\n${body}`);
@@ -4788,8 +4788,10 @@ var node_descriptions = __nccwpck_require__(9879);
 function describeQueues(verdict) {
     if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning')
         return '';
-    const isDoubtful = (0,queues/* hasOldNode */.iK)(verdict);
-    const predicateOf = ({ state }) => isDoubtful && state !== 'partitioned' ? NOT_CONFIRMED : (PREDICATES[state] ?? NOT_CHECKED);
+    const mayHidePartitions = (0,queues/* hasOldNode */.iK)(verdict);
+    const predicateOf = ({ state }) => mayHidePartitions && state !== 'partitioned'
+        ? NOT_CONFIRMED
+        : (PREDICATES[state] ?? NOT_CHECKED);
     const groups = (0,group_by/* groupBy */.$)(verdict.queues, predicateOf);
     const clauses = [...groups].map(([{ one, many }, queues]) => `${(0,text_names/* nameQueues */.OV)(queues)} ${queues.length === 1 ? one : many}`);
     const caveat = groups.has(NOT_CONFIRMED)

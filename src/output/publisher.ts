@@ -126,8 +126,8 @@ export class Publisher {
     const body = [...paragraphs, closing].filter(Boolean).join('\n\n')
     if (!body) return
     if (this.#canUseCommands) {
-      const hasFit = annotate(report, body, this.#invocation)
-      if (hasFit) return // The runner shows annotations in the log.
+      const isComplete = annotate(report, body, this.#invocation)
+      if (isComplete) return // The runner shows annotations in the log.
     }
     log.write(`\n${body}`)
   }

@@ -12,9 +12,11 @@ import { describeFailure } from './node-descriptions.ts'
 /** One line with the state of each queue. Empty without `queues`, or if the warning names them all. */
 export function describeQueues(verdict: Verdict): string {
   if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning') return ''
-  const isDoubtful = hasOldNode(verdict)
+  const mayHidePartitions = hasOldNode(verdict)
   const predicateOf = ({ state }: Queue) =>
-    isDoubtful && state !== 'partitioned' ? NOT_CONFIRMED : (PREDICATES[state] ?? NOT_CHECKED)
+    mayHidePartitions && state !== 'partitioned'
+      ? NOT_CONFIRMED
+      : (PREDICATES[state] ?? NOT_CHECKED)
 
   const groups = groupBy(verdict.queues, predicateOf)
   const clauses = [...groups].map(
