@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ClusterNode, type Evaluation, type Inputs, isReady, type Queue } from './model.ts'
-import { findQueuesAtRisk, findRetryable, mergeAnswers } from './policy/queues.ts'
+import { findQueuesAtRisk, findRetryable, mergeAnswers } from './policy/queue-answers.ts'
 import { withDeadline } from './probe/deadline.ts'
 import type { Network } from './probe/http.ts'
-import { lookUpQueues } from './probe/queues.ts'
+import { lookUpQueues } from './probe/queue-lookup.ts'
 
 /** A leader election takes about 3 s, during which every queue lookup fails. */
 const ELECTION_GRACE_MS = 5_000

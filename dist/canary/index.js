@@ -26464,7 +26464,7 @@ const mayStillCreateQueue = ({ call, code }) => call === 'CreateQueue' && INCONC
 
 /***/ }),
 
-/***/ 922:
+/***/ 7484:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -26667,12 +26667,12 @@ function parseRaftPorts(values, warn) {
     return { mode: 'strict', ports: [...new Set(ports)] };
 }
 
-;// CONCATENATED MODULE: ./src/inputs/queues.ts
+;// CONCATENATED MODULE: ./src/inputs/queue-names.ts
 
 
 
 const MAX_NAME_LENGTH = 80;
-function queues_parseQueues(lists, warn) {
+function queue_names_parseQueues(lists, warn) {
     const names = lists.flatMap((list) => {
         const names = parseList(list, warn).map((item) => parseQueueName(lastPathSegment(item)));
         expectUnique(names);
@@ -26773,10 +26773,10 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7625);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8951);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4423);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
-/* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(922);
+/* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7484);
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(4137);
 /* harmony import */ var _report_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(8109);
 /* harmony import */ var _steps_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(9223);
@@ -28076,7 +28076,7 @@ function addTo(sets, key, value) {
 
 /***/ }),
 
-/***/ 2996:
+/***/ 5867:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -28368,7 +28368,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 8951:
+/***/ 4423:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -29955,8 +29955,8 @@ function probeNode(node, inputs, network) {
 }
 const findProvenPath = ({ response, durationMs }) => response?.remoteAddress ? { address: response.remoteAddress, latencyMs: durationMs } : undefined;
 
-// EXTERNAL MODULE: ./src/policy/queues.ts
-var policy_queues = __nccwpck_require__(2996);
+// EXTERNAL MODULE: ./src/policy/queue-answers.ts
+var queue_answers = __nccwpck_require__(5867);
 // EXTERNAL MODULE: ./node_modules/aws4/aws4.js
 var aws4 = __nccwpck_require__(8832);
 var aws4_default = /*#__PURE__*/__nccwpck_require__.n(aws4);
@@ -29973,7 +29973,7 @@ function sign(request, inputs) {
     return { ...request, headers: Object.fromEntries(entries) };
 }
 
-;// CONCATENATED MODULE: ./src/probe/queues.ts
+;// CONCATENATED MODULE: ./src/probe/queue-lookup.ts
 
 
 
@@ -30056,8 +30056,8 @@ async function confirmQueues(evaluation, inputs, network) {
     async function query(node) {
         for (let names = inputs.queues; names.length > 0;) {
             const answers = await lookUpQueues(node, names, inputs, network);
-            queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers], evaluation);
-            const findNext = () => performance.now() < endsAt ? (0,policy_queues/* findRetryable */.S2)(queues, answers, evaluation) : [];
+            queues = (0,queue_answers/* mergeAnswers */.O$)([...queues, ...answers], evaluation);
+            const findNext = () => performance.now() < endsAt ? (0,queue_answers/* findRetryable */.S2)(queues, answers, evaluation) : [];
             const hasProgressed = answers.some(({ state }) => state === 'partitioned');
             if (!hasProgressed && findNext().length > 0)
                 await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
@@ -30070,8 +30070,8 @@ async function confirmQueues(evaluation, inputs, network) {
 async function previewQueues(evaluation, earlier, inputs, network) {
     const nodes = evaluation.nodes.filter(model/* isReady */.i_);
     const answers = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))));
-    const atRisk = (0,policy_queues/* findQueuesAtRisk */.Ou)(earlier, evaluation);
-    return (0,policy_queues/* mergeAnswers */.O$)([...inputs.queues.map(toUnchecked), ...answers.flat(), ...atRisk], evaluation);
+    const atRisk = (0,queue_answers/* findQueuesAtRisk */.Ou)(earlier, evaluation);
+    return (0,queue_answers/* mergeAnswers */.O$)([...inputs.queues.map(toUnchecked), ...answers.flat(), ...atRisk], evaluation);
 }
 const toUnchecked = (name) => ({ name, state: 'not-queried' });
 
@@ -30367,13 +30367,13 @@ const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 /* harmony export */   T: () => (/* binding */ advise)
 /* harmony export */ });
 /* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
-/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2996);
+/* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5867);
 /* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4269);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3767);
 /* harmony import */ var _messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4029);
 /* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
 /* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7462);
-/* harmony import */ var _messages_queues_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2599);
+/* harmony import */ var _messages_queue_states_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3791);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(1335);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(8472);
@@ -30394,12 +30394,12 @@ function advise(verdict, context) {
     return [
         ...adviseOnNodes(verdict, context),
         ...adviseOnCluster(verdict, context),
-        ...(0,_messages_queues_js__WEBPACK_IMPORTED_MODULE_6__/* .explainQueues */ .ai)(verdict, context),
+        ...(0,_messages_queue_states_js__WEBPACK_IMPORTED_MODULE_6__/* .explainQueues */ .ai)(verdict, context),
         ...suggestWait(verdict, context),
     ];
 }
 function adviseOnNodes(verdict, context) {
-    const queuesAtRisk = (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict.queues, verdict);
+    const queuesAtRisk = (0,_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict.queues, verdict);
     const byStep = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(verdict.nodes), ({ failure }) => failure && _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__/* .REMEDIATIONS */ .bs[failure.code]);
     return [...byStep].map(([remediation, nodes]) => [
         `**${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeStates */ .k_)(nodes)}.**`,
@@ -30598,7 +30598,7 @@ const groupByStatus = (nodes) => [
 /* harmony export */   Qf: () => (/* binding */ PRESERVE_HEADERS),
 /* harmony export */   sU: () => (/* binding */ adviseOnLookup)
 /* harmony export */ });
-/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2996);
+/* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(5867);
 /* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1335);
 /* harmony import */ var _node_remediations_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7462);
 
@@ -30612,11 +30612,11 @@ function adviseOnLookup(queue, evaluation, context) {
         return 'No node is ready, so none was queried.';
     if (state === 'unauthorized')
         return queue.isClockSkewed ? checkClocks(context) : checkCredentials(context);
-    if ((0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .isThrottled */ .B5)(queue))
+    if ((0,_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .isThrottled */ .B5)(queue))
         return 'A proxy is probably limiting the request rate. Try again in a minute, or raise its limit.';
     if (state === 'unexpected-response')
         return `That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`;
-    if (!(0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(evaluation))
+    if (!(0,_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .hasMajority */ .ue)(evaluation))
         return 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
     if (state === 'no-response')
         return `Try again in a minute. If the cluster is slow, set ${(0,_node_remediations_js__WEBPACK_IMPORTED_MODULE_1__/* .suggestTimeout */ .QD)(context)}.`;
@@ -30969,7 +30969,7 @@ const nowDown = (earlier) => ({
 
 /***/ }),
 
-/***/ 2599:
+/***/ 3791:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -30978,7 +30978,7 @@ const nowDown = (earlier) => ({
 /* harmony export */   gT: () => (/* binding */ describeQueues)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2996);
+/* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5867);
 /* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6200);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(3767);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
@@ -31000,7 +31000,7 @@ const nowDown = (earlier) => ({
 function describeQueues(verdict) {
     if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning')
         return '';
-    const mayHidePartitions = (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .hasOldNode */ .iK)(verdict);
+    const mayHidePartitions = (0,_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .hasOldNode */ .iK)(verdict);
     const predicateOf = ({ state }) => mayHidePartitions && state !== 'partitioned'
         ? NOT_CONFIRMED
         : (PREDICATES[state] ?? NOT_CHECKED);
@@ -31027,7 +31027,7 @@ function warnAboutQueues(verdict, context) {
         return [
             `The release can proceed because everything in ${option} already exists: ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameQueues */ .OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
         ];
-    const rejected = verdict.queues.find(_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .isRejected */ .TK);
+    const rejected = verdict.queues.find(_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .isRejected */ .TK);
     if (verdict.outcome === 'failed' || !rejected || verdict.queues.some(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isDefinite */ .Nc))
         return [];
     return [
@@ -31285,8 +31285,8 @@ var advice_order = __nccwpck_require__(4269);
 var headline = __nccwpck_require__(9819);
 // EXTERNAL MODULE: ./src/report/messages/membership.ts
 var membership = __nccwpck_require__(6955);
-// EXTERNAL MODULE: ./src/report/messages/queues.ts
-var queues = __nccwpck_require__(2599);
+// EXTERNAL MODULE: ./src/report/messages/queue-states.ts
+var queue_states = __nccwpck_require__(3791);
 // EXTERNAL MODULE: ./src/report/messages/run-errors.ts
 var run_errors = __nccwpck_require__(9944);
 // EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
@@ -31339,8 +31339,8 @@ function describeVerdict(verdict, context, timeline) {
     return {
         tone,
         headline: (0,headline/* writeHeadline */.m)(verdict, capability),
-        notes: [(0,membership/* describeScope */.OI)(verdict, context), (0,queues/* describeQueues */.gT)(verdict)].filter(Boolean),
-        warnings: [...(0,membership/* warnAboutPeers */.H)(verdict, context), ...(0,queues/* warnAboutQueues */.aT)(verdict, context)],
+        notes: [(0,membership/* describeScope */.OI)(verdict, context), (0,queue_states/* describeQueues */.gT)(verdict)].filter(Boolean),
+        warnings: [...(0,membership/* warnAboutPeers */.H)(verdict, context), ...(0,queue_states/* warnAboutQueues */.aT)(verdict, context)],
         table: {
             rows: nodes.map((node) => toRow(node, tone)),
             failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),

@@ -558,11 +558,11 @@ const kindOf = (failure) => failure && FAILURE_KINDS[failure.code];
 __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
 /* harmony import */ var _inputs_action_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4371);
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(5722);
-/* harmony import */ var _inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5443);
+/* harmony import */ var _inputs_inputs_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1356);
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8410);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6262);
 /* harmony import */ var _output_result_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1636);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7437);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(6423);
 /* harmony import */ var _probe_transport_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(1970);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(1337);
 
@@ -639,7 +639,7 @@ function readContext(inputs, { isCli }) {
 
 /***/ }),
 
-/***/ 5443:
+/***/ 1356:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -845,7 +845,7 @@ function parseRaftPorts(values, warn) {
     return { mode: 'strict', ports: [...new Set(ports)] };
 }
 
-;// CONCATENATED MODULE: ./src/inputs/queues.ts
+;// CONCATENATED MODULE: ./src/inputs/queue-names.ts
 
 
 
@@ -1752,7 +1752,7 @@ function addTo(sets, key, value) {
 
 /***/ }),
 
-/***/ 2996:
+/***/ 5867:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -2044,7 +2044,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 7437:
+/***/ 6423:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -3614,8 +3614,8 @@ function probeNode(node, inputs, network) {
 }
 const findProvenPath = ({ response, durationMs }) => response?.remoteAddress ? { address: response.remoteAddress, latencyMs: durationMs } : undefined;
 
-// EXTERNAL MODULE: ./src/policy/queues.ts
-var policy_queues = __nccwpck_require__(2996);
+// EXTERNAL MODULE: ./src/policy/queue-answers.ts
+var queue_answers = __nccwpck_require__(5867);
 // EXTERNAL MODULE: ./node_modules/aws4/aws4.js
 var aws4 = __nccwpck_require__(8832);
 var aws4_default = /*#__PURE__*/__nccwpck_require__.n(aws4);
@@ -3632,7 +3632,7 @@ function sign(request, inputs) {
     return { ...request, headers: Object.fromEntries(entries) };
 }
 
-;// CONCATENATED MODULE: ./src/probe/queues.ts
+;// CONCATENATED MODULE: ./src/probe/queue-lookup.ts
 
 
 
@@ -3715,8 +3715,8 @@ async function confirmQueues(evaluation, inputs, network) {
     async function query(node) {
         for (let names = inputs.queues; names.length > 0;) {
             const answers = await lookUpQueues(node, names, inputs, network);
-            queues = (0,policy_queues/* mergeAnswers */.O$)([...queues, ...answers], evaluation);
-            const findNext = () => performance.now() < endsAt ? (0,policy_queues/* findRetryable */.S2)(queues, answers, evaluation) : [];
+            queues = (0,queue_answers/* mergeAnswers */.O$)([...queues, ...answers], evaluation);
+            const findNext = () => performance.now() < endsAt ? (0,queue_answers/* findRetryable */.S2)(queues, answers, evaluation) : [];
             const hasProgressed = answers.some(({ state }) => state === 'partitioned');
             if (!hasProgressed && findNext().length > 0)
                 await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
@@ -3729,8 +3729,8 @@ async function confirmQueues(evaluation, inputs, network) {
 async function previewQueues(evaluation, earlier, inputs, network) {
     const nodes = evaluation.nodes.filter(model/* isReady */.i_);
     const answers = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))));
-    const atRisk = (0,policy_queues/* findQueuesAtRisk */.Ou)(earlier, evaluation);
-    return (0,policy_queues/* mergeAnswers */.O$)([...inputs.queues.map(toUnchecked), ...answers.flat(), ...atRisk], evaluation);
+    const atRisk = (0,queue_answers/* findQueuesAtRisk */.Ou)(earlier, evaluation);
+    return (0,queue_answers/* mergeAnswers */.O$)([...inputs.queues.map(toUnchecked), ...answers.flat(), ...atRisk], evaluation);
 }
 const toUnchecked = (name) => ({ name, state: 'not-queried' });
 
@@ -4235,13 +4235,13 @@ function findProxy(url) {
 /* harmony export */   T: () => (/* binding */ advise)
 /* harmony export */ });
 /* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
-/* harmony import */ var _policy_queues_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(2996);
+/* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5867);
 /* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4269);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3767);
 /* harmony import */ var _messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4029);
 /* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
 /* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7462);
-/* harmony import */ var _messages_queues_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8785);
+/* harmony import */ var _messages_queue_states_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(581);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(1335);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(8472);
@@ -4262,12 +4262,12 @@ function advise(verdict, context) {
     return [
         ...adviseOnNodes(verdict, context),
         ...adviseOnCluster(verdict, context),
-        ...(0,_messages_queues_js__WEBPACK_IMPORTED_MODULE_6__/* .explainQueues */ .ai)(verdict, context),
+        ...(0,_messages_queue_states_js__WEBPACK_IMPORTED_MODULE_6__/* .explainQueues */ .ai)(verdict, context),
         ...suggestWait(verdict, context),
     ];
 }
 function adviseOnNodes(verdict, context) {
-    const queuesAtRisk = (0,_policy_queues_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict.queues, verdict);
+    const queuesAtRisk = (0,_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict.queues, verdict);
     const byStep = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(verdict.nodes), ({ failure }) => failure && _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__/* .REMEDIATIONS */ .bs[failure.code]);
     return [...byStep].map(([remediation, nodes]) => [
         `**${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeStates */ .k_)(nodes)}.**`,
@@ -4708,7 +4708,7 @@ const nowDown = (earlier) => ({
 
 /***/ }),
 
-/***/ 8785:
+/***/ 581:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -4721,8 +4721,8 @@ __nccwpck_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/policy/queues.ts
-var queues = __nccwpck_require__(2996);
+// EXTERNAL MODULE: ./src/policy/queue-answers.ts
+var queue_answers = __nccwpck_require__(5867);
 // EXTERNAL MODULE: ./src/policy/verdict.ts + 5 modules
 var policy_verdict = __nccwpck_require__(6200);
 // EXTERNAL MODULE: ./src/report/group-by.ts
@@ -4749,11 +4749,11 @@ function adviseOnLookup(queue, evaluation, context) {
         return 'No node is ready, so none was queried.';
     if (state === 'unauthorized')
         return queue.isClockSkewed ? checkClocks(context) : checkCredentials(context);
-    if ((0,queues/* isThrottled */.B5)(queue))
+    if ((0,queue_answers/* isThrottled */.B5)(queue))
         return 'A proxy is probably limiting the request rate. Try again in a minute, or raise its limit.';
     if (state === 'unexpected-response')
         return `That is not a response from elastickv's SQS API. If a reverse proxy is in front of the nodes, ${(0,inputs_and_links/* input */.hF)(context, 'queues')} needs it to allow \`POST /\` as well as \`/sqs_health\`. Allow that only if elastickv itself requires authentication, or you will expose the SQS API.`;
-    if (!(0,queues/* hasMajority */.ue)(evaluation))
+    if (!(0,queue_answers/* hasMajority */.ue)(evaluation))
         return 'At least half of the nodes are down, so the cluster has probably lost its quorum. Bring those nodes back first.';
     if (state === 'no-response')
         return `Try again in a minute. If the cluster is slow, set ${(0,node_remediations/* suggestTimeout */.QD)(context)}.`;
@@ -4774,7 +4774,7 @@ function checkCredentials(context) {
 
 // EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
 var node_descriptions = __nccwpck_require__(9879);
-;// CONCATENATED MODULE: ./src/report/messages/queues.ts
+;// CONCATENATED MODULE: ./src/report/messages/queue-states.ts
 
 
 
@@ -4788,7 +4788,7 @@ var node_descriptions = __nccwpck_require__(9879);
 function describeQueues(verdict) {
     if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning')
         return '';
-    const mayHidePartitions = (0,queues/* hasOldNode */.iK)(verdict);
+    const mayHidePartitions = (0,queue_answers/* hasOldNode */.iK)(verdict);
     const predicateOf = ({ state }) => mayHidePartitions && state !== 'partitioned'
         ? NOT_CONFIRMED
         : (PREDICATES[state] ?? NOT_CHECKED);
@@ -4815,7 +4815,7 @@ function warnAboutQueues(verdict, context) {
         return [
             `The release can proceed because everything in ${option} already exists: ${(0,text_names/* nameQueues */.OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
         ];
-    const rejected = verdict.queues.find(queues/* isRejected */.TK);
+    const rejected = verdict.queues.find(queue_answers/* isRejected */.TK);
     if (verdict.outcome === 'failed' || !rejected || verdict.queues.some(model/* isDefinite */.Nc))
         return [];
     return [
@@ -5149,8 +5149,8 @@ function describeMembership(evaluation) {
     }[discovery];
 }
 
-// EXTERNAL MODULE: ./src/report/messages/queues.ts + 1 modules
-var queues = __nccwpck_require__(8785);
+// EXTERNAL MODULE: ./src/report/messages/queue-states.ts + 1 modules
+var queue_states = __nccwpck_require__(581);
 // EXTERNAL MODULE: ./src/report/messages/run-errors.ts
 var run_errors = __nccwpck_require__(9944);
 // EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
@@ -5199,8 +5199,8 @@ function describeVerdict(verdict, context, timeline) {
     return {
         tone,
         headline: (0,headline/* writeHeadline */.m)(verdict, capability),
-        notes: [describeScope(verdict, context), (0,queues/* describeQueues */.gT)(verdict)].filter(Boolean),
-        warnings: [...warnAboutPeers(verdict, context), ...(0,queues/* warnAboutQueues */.aT)(verdict, context)],
+        notes: [describeScope(verdict, context), (0,queue_states/* describeQueues */.gT)(verdict)].filter(Boolean),
+        warnings: [...warnAboutPeers(verdict, context), ...(0,queue_states/* warnAboutQueues */.aT)(verdict, context)],
         table: {
             rows: nodes.map((node) => toRow(node, tone)),
             failingRows: (0,advice_order/* sortFailing */.j)(nodes).map((node) => toRow(node, tone)),

@@ -1,5 +1,5 @@
 import { readSharedInputs } from '../inputs/inputs.ts'
-import { parseQueueName } from '../inputs/queues.ts'
+import { parseQueueName } from '../inputs/queue-names.ts'
 import { expectMatch, type InputReader } from '../inputs/reader.ts'
 import type { CanaryInputs } from './model.ts'
 

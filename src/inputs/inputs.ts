@@ -2,7 +2,7 @@ import { type Credentials, type Inputs, USUAL_SQS_PORT } from '../model.ts'
 import { parseDuration, parseTimeout } from './duration.ts'
 import { parsePeers } from './peers.ts'
 import { DEFAULT_RAFT, parsePort, parseRaftPorts } from './ports.ts'
-import { parseQueues } from './queues.ts'
+import { parseQueues } from './queue-names.ts'
 import { expectMatch, type InputReader } from './reader.ts'
 
 /** The inputs that have a default. A test keeps `action.yml` in sync. */

@@ -1,5 +1,5 @@
 import type { Context, Evaluation, Queue } from '../../model.ts'
-import { hasMajority, isThrottled } from '../../policy/queues.ts'
+import { hasMajority, isThrottled } from '../../policy/queue-answers.ts'
 import { input, runner } from '../text/inputs-and-links.ts'
 import { suggestTimeout } from './node-remediations.ts'
 

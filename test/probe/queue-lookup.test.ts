@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseLookup } from '../../src/probe/queues.ts'
+import { parseLookup } from '../../src/probe/queue-lookup.ts'
 
 test.each([
   [200, '{"Attributes":{"PartitionCount":"2"}}', 'partitioned'],

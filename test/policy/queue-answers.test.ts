@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findRetryable, mergeAnswers } from '../../src/policy/queues.ts'
+import { findRetryable, mergeAnswers } from '../../src/policy/queue-answers.ts'
 import { DOWN, listed, membersAt, verdictOf } from '../builders/nodes.ts'
 
 test.each([

@@ -1,5 +1,5 @@
 import { type Context, isDefinite, type Queue, type QueueState, type Verdict } from '../../model.ts'
-import { hasOldNode, isRejected } from '../../policy/queues.ts'
+import { hasOldNode, isRejected } from '../../policy/queue-answers.ts'
 import { hasOnlyOutages } from '../../policy/verdict.ts'
 import { groupBy } from '../group-by.ts'
 import { lowerFirst } from '../text/english.ts'
