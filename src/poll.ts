@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Inputs, MAX_WAVES, type Observation, type Queue, type Verdict } from './model.ts'
-import { planNextWave } from './policy/discovery.ts'
 import { type History, NO_HISTORY, recall, remember } from './policy/history.ts'
+import { planNextWave } from './policy/membership/discovery.ts'
 import { decide, evaluate, hasOnlyOutages, isWorthRetrying } from './policy/verdict.ts'
 import { configureDns } from './probe/dns.ts'
 import type { Network } from './probe/http.ts'

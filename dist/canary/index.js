@@ -27914,64 +27914,6 @@ function describeChanges(before, after) {
 
 /***/ }),
 
-/***/ 5184:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   E: () => (/* binding */ planNextWave),
-/* harmony export */   J: () => (/* binding */ checkLimits)
-/* harmony export */ });
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _members_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(885);
-
-
-function planNextWave(probed, inputs) {
-    const cluster = (0,_members_js__WEBPACK_IMPORTED_MODULE_1__/* .mergeMembers */ .q)(probed);
-    const hosts = findUnprobedHosts(probed, cluster);
-    if (exceedsNodeLimit(probed, cluster, hosts))
-        return [];
-    const port = inferSqsPort(inputs);
-    const probedUrls = new Set(probed.map(({ url }) => url.href));
-    return [...new Set([...hosts, ...findRefusingHosts(probed, cluster)])]
-        .map((host) => ({ name: '', url: new URL(`http://${host}:${port}`), isListed: false }))
-        .filter(({ url }) => !probedUrls.has(url.href));
-}
-function checkLimits(probed, required, cluster) {
-    const hosts = findUnprobedHosts(probed, cluster);
-    if (required.length > _model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm || exceedsNodeLimit(probed, cluster, hosts))
-        return { code: 'too-many-nodes' };
-    const members = cluster.members.filter(({ host }) => hosts.has(host));
-    return members.length > 0 ? { code: 'discovery-incomplete', members } : undefined;
-}
-function findUnprobedHosts(probed, { members }) {
-    const hosts = new Set(members
-        .map(({ host }) => host)
-        .filter((host) => URL.parse(`http://${host}`)?.hostname === host));
-    for (const node of probed)
-        if (!(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node))
-            hosts.delete(node.url.hostname);
-    return hosts;
-}
-function findRefusingHosts(probed, { members }) {
-    const memberHosts = new Set(members.map(({ host }) => host));
-    return probed
-        .filter(({ url, health }) => health.failure?.code === 'refused' && memberHosts.has(url.hostname))
-        .map(({ url }) => url.hostname);
-}
-function exceedsNodeLimit(probed, cluster, unprobed) {
-    const discoveredCount = probed.filter(({ isListed }) => !isListed).length + unprobed.size;
-    return (Math.max(cluster.hostsById.size, discoveredCount) > _model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm ||
-        probed.some(({ membership }) => membership.isOversized));
-}
-function inferSqsPort({ peers, defaultPort }) {
-    const ports = new Set(peers.map((node) => ((0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) ? defaultPort : Number(node.url.port || 80))));
-    const [port = defaultPort] = ports;
-    return ports.size === 1 ? port : defaultPort;
-}
-
-
-/***/ }),
-
 /***/ 2266:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
@@ -28037,7 +27979,65 @@ const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAd
 
 /***/ }),
 
-/***/ 885:
+/***/ 3385:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   E: () => (/* binding */ planNextWave),
+/* harmony export */   J: () => (/* binding */ checkLimits)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _members_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(9432);
+
+
+function planNextWave(probed, inputs) {
+    const cluster = (0,_members_js__WEBPACK_IMPORTED_MODULE_1__/* .mergeMembers */ .q)(probed);
+    const hosts = findUnprobedHosts(probed, cluster);
+    if (exceedsNodeLimit(probed, cluster, hosts))
+        return [];
+    const port = inferSqsPort(inputs);
+    const probedUrls = new Set(probed.map(({ url }) => url.href));
+    return [...new Set([...hosts, ...findRefusingHosts(probed, cluster)])]
+        .map((host) => ({ name: '', url: new URL(`http://${host}:${port}`), isListed: false }))
+        .filter(({ url }) => !probedUrls.has(url.href));
+}
+function checkLimits(probed, required, cluster) {
+    const hosts = findUnprobedHosts(probed, cluster);
+    if (required.length > _model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm || exceedsNodeLimit(probed, cluster, hosts))
+        return { code: 'too-many-nodes' };
+    const members = cluster.members.filter(({ host }) => hosts.has(host));
+    return members.length > 0 ? { code: 'discovery-incomplete', members } : undefined;
+}
+function findUnprobedHosts(probed, { members }) {
+    const hosts = new Set(members
+        .map(({ host }) => host)
+        .filter((host) => URL.parse(`http://${host}`)?.hostname === host));
+    for (const node of probed)
+        if (!(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node))
+            hosts.delete(node.url.hostname);
+    return hosts;
+}
+function findRefusingHosts(probed, { members }) {
+    const memberHosts = new Set(members.map(({ host }) => host));
+    return probed
+        .filter(({ url, health }) => health.failure?.code === 'refused' && memberHosts.has(url.hostname))
+        .map(({ url }) => url.hostname);
+}
+function exceedsNodeLimit(probed, cluster, unprobed) {
+    const discoveredCount = probed.filter(({ isListed }) => !isListed).length + unprobed.size;
+    return (Math.max(cluster.hostsById.size, discoveredCount) > _model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm ||
+        probed.some(({ membership }) => membership.isOversized));
+}
+function inferSqsPort({ peers, defaultPort }) {
+    const ports = new Set(peers.map((node) => ((0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) ? defaultPort : Number(node.url.port || 80))));
+    const [port = defaultPort] = ports;
+    return ports.size === 1 ? port : defaultPort;
+}
+
+
+/***/ }),
+
+/***/ 9432:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
@@ -28145,7 +28145,7 @@ const isRejected = (queue) => queue.state === 'unauthorized' || (queue.state ===
 
 /***/ }),
 
-/***/ 6200:
+/***/ 5637:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -28163,80 +28163,6 @@ var failure_kinds = __nccwpck_require__(9139);
 var model = __nccwpck_require__(182);
 // EXTERNAL MODULE: ./src/policy/identity.ts
 var identity = __nccwpck_require__(5446);
-;// CONCATENATED MODULE: ./src/policy/agreement.ts
-
-
-function createAgreementCheck(probed, cluster, mode, hasSeparateClusters) {
-    const claimedHosts = findHostsClaimedByOthers(probed, cluster);
-    return (node) => {
-        const members = mode === 'strict' ? node.membership.members : node.latestMembers;
-        if (members.length === 0)
-            return mode === 'strict' && (0,model/* isReady */.i_)(node) ? node.membership.failure : undefined;
-        const idCount = new Set(members.map(({ id }) => id)).size;
-        const host = (0,identity/* hostOf */.w4)(node);
-        const reportsOnlyItself = idCount === 1 && members.every((member) => cluster.resolve(member) === host);
-        const disagrees = mode === 'strict'
-            ? idCount < cluster.hostsById.size || hasSeparateClusters
-            : reportsOnlyItself && claimedHosts.has(host);
-        return disagrees ? { code: 'membership-mismatch', members } : undefined;
-    };
-}
-function findSeparateNodes(probed, { resolve }) {
-    const nodes = probed.filter((node) => node.isListed && node.latestMembers.some((member) => resolve(member) === (0,identity/* hostOf */.w4)(node)));
-    for (const node of nodes) {
-        const hosts = new Set(node.latestMembers.map(resolve));
-        const other = nodes.find(({ latestMembers }) => !latestMembers.some((member) => hosts.has(resolve(member))));
-        if (other)
-            return [node, other];
-    }
-    return undefined;
-}
-function findHostsClaimedByOthers(probed, cluster) {
-    const claimed = new Set();
-    for (const node of probed) {
-        const hosts = new Set(node.latestMembers.map(cluster.resolve));
-        const isMember = hosts.delete((0,identity/* hostOf */.w4)(node));
-        if (isMember)
-            for (const host of hosts)
-                claimed.add(host);
-    }
-    return claimed;
-}
-
-;// CONCATENATED MODULE: ./src/policy/coverage.ts
-
-
-function checkCoverage(required, cluster, discovery, mode) {
-    const nodes = [...new Map(required.map((node) => [(0,identity/* endpointOf */.X5)(node), node])).values()];
-    if (discovery === 'members') {
-        const members = findUnmatchedMembers(nodes, cluster);
-        if (members.length > 0)
-            return { code: 'unprobed-members', members };
-    }
-    if (discovery === 'count-only' && nodes.length < cluster.hostsById.size)
-        return { code: 'unprobed-members', members: cluster.members };
-    const isLoneAddress = nodes.length === 1 && nodes.every((node) => (0,model/* isReady */.i_)(node) && !(0,identity/* isLoopback */.U9)(node));
-    if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
-        return { code: 'single-node' };
-    return undefined;
-}
-function findUnmatchedMembers(nodes, { members, hostsById }) {
-    const freeNodes = new Map();
-    const adjust = (host, change) => freeNodes.set(host, (freeNodes.get(host) ?? 0) + change);
-    for (const node of nodes)
-        adjust((0,identity/* hostOf */.w4)(node), 1);
-    const candidates = [...hostsById].toSorted(([, a], [, b]) => a.size - b.size);
-    const unmatched = new Set();
-    for (const [id, hosts] of candidates) {
-        const host = [...hosts].find((host) => freeNodes.get(host));
-        if (host === undefined)
-            unmatched.add(id);
-        else
-            adjust(host, -1);
-    }
-    return members.filter(({ id }) => unmatched.has(id));
-}
-
 ;// CONCATENATED MODULE: ./src/policy/diagnosis.ts
 
 
@@ -28279,11 +28205,85 @@ function createDiagnosis(required, cluster) {
     };
 }
 
-// EXTERNAL MODULE: ./src/policy/discovery.ts
-var policy_discovery = __nccwpck_require__(5184);
+;// CONCATENATED MODULE: ./src/policy/membership/agreement.ts
+
+
+function createAgreementCheck(probed, cluster, mode, hasSeparateClusters) {
+    const claimedHosts = findHostsClaimedByOthers(probed, cluster);
+    return (node) => {
+        const members = mode === 'strict' ? node.membership.members : node.latestMembers;
+        if (members.length === 0)
+            return mode === 'strict' && (0,model/* isReady */.i_)(node) ? node.membership.failure : undefined;
+        const idCount = new Set(members.map(({ id }) => id)).size;
+        const host = (0,identity/* hostOf */.w4)(node);
+        const reportsOnlyItself = idCount === 1 && members.every((member) => cluster.resolve(member) === host);
+        const disagrees = mode === 'strict'
+            ? idCount < cluster.hostsById.size || hasSeparateClusters
+            : reportsOnlyItself && claimedHosts.has(host);
+        return disagrees ? { code: 'membership-mismatch', members } : undefined;
+    };
+}
+function findSeparateNodes(probed, { resolve }) {
+    const nodes = probed.filter((node) => node.isListed && node.latestMembers.some((member) => resolve(member) === (0,identity/* hostOf */.w4)(node)));
+    for (const node of nodes) {
+        const hosts = new Set(node.latestMembers.map(resolve));
+        const other = nodes.find(({ latestMembers }) => !latestMembers.some((member) => hosts.has(resolve(member))));
+        if (other)
+            return [node, other];
+    }
+    return undefined;
+}
+function findHostsClaimedByOthers(probed, cluster) {
+    const claimed = new Set();
+    for (const node of probed) {
+        const hosts = new Set(node.latestMembers.map(cluster.resolve));
+        const isMember = hosts.delete((0,identity/* hostOf */.w4)(node));
+        if (isMember)
+            for (const host of hosts)
+                claimed.add(host);
+    }
+    return claimed;
+}
+
+;// CONCATENATED MODULE: ./src/policy/membership/coverage.ts
+
+
+function checkCoverage(required, cluster, discovery, mode) {
+    const nodes = [...new Map(required.map((node) => [(0,identity/* endpointOf */.X5)(node), node])).values()];
+    if (discovery === 'members') {
+        const members = findUnmatchedMembers(nodes, cluster);
+        if (members.length > 0)
+            return { code: 'unprobed-members', members };
+    }
+    if (discovery === 'count-only' && nodes.length < cluster.hostsById.size)
+        return { code: 'unprobed-members', members: cluster.members };
+    const isLoneAddress = nodes.length === 1 && nodes.every((node) => (0,model/* isReady */.i_)(node) && !(0,identity/* isLoopback */.U9)(node));
+    if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
+        return { code: 'single-node' };
+    return undefined;
+}
+function findUnmatchedMembers(nodes, { members, hostsById }) {
+    const freeNodes = new Map();
+    const adjust = (host, change) => freeNodes.set(host, (freeNodes.get(host) ?? 0) + change);
+    for (const node of nodes)
+        adjust((0,identity/* hostOf */.w4)(node), 1);
+    const candidates = [...hostsById].toSorted(([, a], [, b]) => a.size - b.size);
+    const unmatched = new Set();
+    for (const [id, hosts] of candidates) {
+        const host = [...hosts].find((host) => freeNodes.get(host));
+        if (host === undefined)
+            unmatched.add(id);
+        else
+            adjust(host, -1);
+    }
+    return members.filter(({ id }) => unmatched.has(id));
+}
+
+// EXTERNAL MODULE: ./src/policy/membership/discovery.ts
+var membership_discovery = __nccwpck_require__(3385);
 // EXTERNAL MODULE: ./src/policy/history.ts
 var policy_history = __nccwpck_require__(2266);
-;// CONCATENATED MODULE: ./src/policy/discovery-status.ts
+;// CONCATENATED MODULE: ./src/policy/membership/discovery-status.ts
 
 
 
@@ -28297,59 +28297,73 @@ function classifyDiscovery(probed, cluster, mode) {
 }
 const runsElastickv = (node) => (0,model/* isReady */.i_)(node) || (0,policy_history/* reportsNotReady */.IT)(node) || node.latestMembers.length > 0;
 
-// EXTERNAL MODULE: ./src/policy/members.ts
-var members = __nccwpck_require__(885);
-;// CONCATENATED MODULE: ./src/policy/required-nodes.ts
+// EXTERNAL MODULE: ./src/policy/membership/members.ts
+var members = __nccwpck_require__(9432);
+;// CONCATENATED MODULE: ./src/policy/membership/unlisted-nodes.ts
 
 
-function findRequiredNodes(probed, discovery) {
-    const required = probed.filter(({ isListed }) => isListed);
+function findUnlistedNodes(probed, discovery) {
     if (discovery !== 'members')
-        return required;
-    const coveredHosts = new Set(required.map(identity/* hostOf */.w4));
-    const notReadyHosts = new Set(required.filter(policy_history/* reportsNotReady */.IT).map(identity/* hostOf */.w4));
+        return [];
+    const listed = probed.filter(({ isListed }) => isListed);
+    const coveredHosts = new Set(listed.map(identity/* hostOf */.w4));
+    const notReadyHosts = new Set(listed.filter(policy_history/* reportsNotReady */.IT).map(identity/* hostOf */.w4));
+    const unlisted = [];
     for (const node of probed.filter(({ isListed }) => !isListed)) {
         const host = (0,identity/* hostOf */.w4)(node);
         const isFirstNotReadyOnHost = (0,policy_history/* reportsNotReady */.IT)(node) && !notReadyHosts.has(host);
         if (isFirstNotReadyOnHost || !coveredHosts.has(host))
-            required.push(node);
+            unlisted.push(node);
         if (isFirstNotReadyOnHost)
             notReadyHosts.add(host);
         coveredHosts.add(host);
     }
-    return required;
+    return unlisted;
+}
+
+;// CONCATENATED MODULE: ./src/policy/membership/check.ts
+
+
+
+
+
+
+function checkMembership(probed, mode) {
+    const cluster = (0,members/* mergeMembers */.q)(probed);
+    const discovery = classifyDiscovery(probed, cluster, mode);
+    const unlisted = findUnlistedNodes(probed, discovery);
+    const required = [...probed.filter(({ isListed }) => isListed), ...unlisted];
+    const separateNodes = findSeparateNodes(probed, cluster);
+    const raftIds = (0,members/* findRaftIds */.z)(cluster.members);
+    return {
+        cluster,
+        discovery,
+        unlisted,
+        separateNodes,
+        clusterFailure: (0,membership_discovery/* checkLimits */.J)(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode),
+        raftIdOf: ({ url }) => raftIds.get(url.hostname),
+        failureOf: createAgreementCheck(probed, cluster, mode, separateNodes !== undefined),
+    };
 }
 
 ;// CONCATENATED MODULE: ./src/policy/verdict.ts
 
 
 
-
-
-
-
-
 function evaluate(probed, mode) {
-    const cluster = (0,members/* mergeMembers */.q)(probed);
-    const discovery = classifyDiscovery(probed, cluster, mode);
-    const required = findRequiredNodes(probed, discovery);
-    const diagnose = createDiagnosis(required, cluster);
-    const separateNodes = findSeparateNodes(probed, cluster);
-    const checkAgreement = createAgreementCheck(probed, cluster, mode, separateNodes !== undefined);
-    const findFailure = (node) => {
-        const failure = node.health.failure && diagnose(node, node.health.failure);
-        const disagreement = checkAgreement(node);
-        return disagreement && failure ? { ...disagreement, cause: failure } : (disagreement ?? failure);
-    };
-    const raftIds = (0,members/* findRaftIds */.z)(cluster.members);
-    const nodes = required.map((node) => ({
-        ...node,
-        raftId: raftIds.get(node.url.hostname),
-        failure: findFailure(node),
-    }));
-    const clusterFailure = (0,policy_discovery/* checkLimits */.J)(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode);
+    const listed = probed.filter(({ isListed }) => isListed);
+    const membership = checkMembership(probed, mode);
+    const required = [...listed, ...membership.unlisted];
+    const diagnose = createDiagnosis(required, membership.cluster);
+    const nodes = required.map((node) => {
+        const healthFailure = node.health.failure && diagnose(node, node.health.failure);
+        const failure = outrank(healthFailure, membership.failureOf(node));
+        return { ...node, raftId: membership.raftIdOf(node), failure };
+    });
+    const { discovery, clusterFailure, separateNodes } = membership;
     return { nodes, discovery, clusterFailure, separateNodes };
 }
+const outrank = (health, membership) => health && membership ? { ...membership, cause: health } : (membership ?? health);
 function decide(evaluation, queues = []) {
     if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
         return { ...evaluation, outcome: 'passed', queues };
@@ -28381,12 +28395,12 @@ __nccwpck_require__.d(__webpack_exports__, {
 var promises_ = __nccwpck_require__(8500);
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/policy/discovery.ts
-var discovery = __nccwpck_require__(5184);
 // EXTERNAL MODULE: ./src/policy/history.ts
 var policy_history = __nccwpck_require__(2266);
-// EXTERNAL MODULE: ./src/policy/verdict.ts + 5 modules
-var policy_verdict = __nccwpck_require__(6200);
+// EXTERNAL MODULE: ./src/policy/membership/discovery.ts
+var discovery = __nccwpck_require__(3385);
+// EXTERNAL MODULE: ./src/policy/verdict.ts + 6 modules
+var policy_verdict = __nccwpck_require__(5637);
 // EXTERNAL MODULE: ./src/probe/dns.ts + 1 modules
 var dns = __nccwpck_require__(9257);
 // EXTERNAL MODULE: ./src/probe/deadline.ts
@@ -30979,7 +30993,7 @@ const nowDown = (earlier) => ({
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 /* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5867);
-/* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6200);
+/* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5637);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(3767);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(1335);

@@ -1,7 +1,7 @@
 import { kindOf } from '../failure-kinds.ts'
 import { type Failure, isBehindReverseProxy, isReady, type Observation } from '../model.ts'
 import { hostOf, isLoopback } from './identity.ts'
-import type { ClusterMembers } from './members.ts'
+import type { ClusterMembers } from './membership/members.ts'
 
 const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout'])
 

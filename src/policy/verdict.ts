@@ -1,46 +1,38 @@
 import { type FailureKind, kindOf } from '../failure-kinds.ts'
 import type {
   Evaluation,
+  Failure,
   Observation,
   PartitionedQueue,
   Queue,
   RaftMode,
   Verdict,
 } from '../model.ts'
-import { createAgreementCheck, findSeparateNodes } from './agreement.ts'
-import { checkCoverage } from './coverage.ts'
 import { createDiagnosis } from './diagnosis.ts'
-import { checkLimits } from './discovery.ts'
-import { classifyDiscovery } from './discovery-status.ts'
-import { findRaftIds, mergeMembers } from './members.ts'
-import { findRequiredNodes } from './required-nodes.ts'
+import { checkMembership } from './membership/check.ts'
 
 /** Works out which nodes are required, and what is wrong with each of them or with the cluster. */
 export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {
-  const cluster = mergeMembers(probed)
-  const discovery = classifyDiscovery(probed, cluster, mode)
-  const required = findRequiredNodes(probed, discovery)
+  // Every listed node is required. If a Raft port answers, so are the members that it reports.
+  const listed = probed.filter(({ isListed }) => isListed)
+  const membership = checkMembership(probed, mode)
+  const required = [...listed, ...membership.unlisted]
 
-  const diagnose = createDiagnosis(required, cluster)
-  const separateNodes = findSeparateNodes(probed, cluster)
-  const checkAgreement = createAgreementCheck(probed, cluster, mode, separateNodes !== undefined)
-  const findFailure = (node: Observation) => {
-    const failure = node.health.failure && diagnose(node, node.health.failure)
-    // A split cluster takes priority: neither `queues` nor advice to upgrade is safe for it.
-    const disagreement = checkAgreement(node)
-    return disagreement && failure ? { ...disagreement, cause: failure } : (disagreement ?? failure)
-  }
-  const raftIds = findRaftIds(cluster.members)
-  const nodes = required.map((node) => ({
-    ...node,
-    raftId: raftIds.get(node.url.hostname),
-    failure: findFailure(node),
-  }))
+  const diagnose = createDiagnosis(required, membership.cluster)
+  const nodes = required.map((node) => {
+    // A node has a health failure unless it is ready. The diagnosis only makes it more specific.
+    const healthFailure = node.health.failure && diagnose(node, node.health.failure)
+    const failure = outrank(healthFailure, membership.failureOf(node))
+    return { ...node, raftId: membership.raftIdOf(node), failure }
+  })
 
-  const clusterFailure =
-    checkLimits(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode)
+  const { discovery, clusterFailure, separateNodes } = membership
   return { nodes, discovery, clusterFailure, separateNodes }
 }
+
+/** A membership failure takes priority, so that `queues` can't excuse a cluster that has split. */
+const outrank = (health?: Failure, membership?: Failure): Failure | undefined =>
+  health && membership ? { ...membership, cause: health } : (membership ?? health)
 
 /**
  * The gate passes if there is no failure. It passes with a warning if every failure is an outage

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { planNextWave } from '../../src/policy/discovery.ts'
-import { NO_HISTORY, recall } from '../../src/policy/history.ts'
-import { inputsOf } from '../builders/inputs.ts'
-import { DOWN, discovered, listed, reporting, TIMED_OUT, verdictOf } from '../builders/nodes.ts'
+import { NO_HISTORY, recall } from '../../../src/policy/history.ts'
+import { planNextWave } from '../../../src/policy/membership/discovery.ts'
+import { inputsOf } from '../../builders/inputs.ts'
+import { DOWN, discovered, listed, reporting, TIMED_OUT, verdictOf } from '../../builders/nodes.ts'
 
 const hostsOf = (length, prefix = 'kv') => Array.from({ length }, (_, n) => `${prefix}${n + 1}`)
 

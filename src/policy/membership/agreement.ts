@@ -1,5 +1,5 @@
-import { type Failure, isReady, type Observation, type RaftMode } from '../model.ts'
-import { hostOf } from './identity.ts'
+import { type Failure, isReady, type Observation, type RaftMode } from '../../model.ts'
+import { hostOf } from '../identity.ts'
 import type { ClusterMembers } from './members.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DOWN, discovered, listed, OLD, reporting, verdictOf } from '../builders/nodes.ts'
+import { DOWN, discovered, listed, OLD, reporting, verdictOf } from '../../builders/nodes.ts'
 
 const at = (resolvedAddress, ...addresses) =>
   addresses.map((address) => listed(address, { resolvedAddress }))

@@ -1,5 +1,5 @@
-import type { Member, Observation } from '../model.ts'
-import { hostOf } from './identity.ts'
+import type { Member, Observation } from '../../model.ts'
+import { hostOf } from '../identity.ts'
 
 /** The members that a poll's nodes reported, merged and matched to the probed hosts. */
 export interface ClusterMembers {

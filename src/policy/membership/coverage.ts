@@ -1,4 +1,4 @@
-import type { ClusterFailureCode } from '../failure-kinds.ts'
+import type { ClusterFailureCode } from '../../failure-kinds.ts'
 import {
   type DiscoveryStatus,
   type Failure,
@@ -6,8 +6,8 @@ import {
   type Member,
   type ProbeResult,
   type RaftMode,
-} from '../model.ts'
-import { endpointOf, hostOf, isLoopback } from './identity.ts'
+} from '../../model.ts'
+import { endpointOf, hostOf, isLoopback } from '../identity.ts'
 import type { ClusterMembers } from './members.ts'
 
 /** Returns a failure if anything indicates that the cluster has nodes other than the required ones. */

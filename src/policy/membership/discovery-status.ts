@@ -1,6 +1,6 @@
-import { type DiscoveryStatus, isReady, type Observation, type RaftMode } from '../model.ts'
-import { reportsNotReady } from './history.ts'
-import { hostOf } from './identity.ts'
+import { type DiscoveryStatus, isReady, type Observation, type RaftMode } from '../../model.ts'
+import { reportsNotReady } from '../history.ts'
+import { hostOf } from '../identity.ts'
 import type { ClusterMembers } from './members.ts'
 
 /** Decides whether the reported members can be probed from the runner, or only counted. */

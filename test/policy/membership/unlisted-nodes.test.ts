@@ -12,7 +12,7 @@ import {
   TIMED_OUT,
   UNHEALTHY,
   verdictOf,
-} from '../builders/nodes.ts'
+} from '../../builders/nodes.ts'
 
 test.each([
   ['is down', DOWN, 'passed'],

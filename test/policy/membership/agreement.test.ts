@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { listed, membersAt, OLD, verdictOf } from '../builders/nodes.ts'
+import { listed, membersAt, OLD, verdictOf } from '../../builders/nodes.ts'
 
 const BOTH = membersAt('kv1', 'kv2')
 

@@ -1,4 +1,4 @@
-import type { ClusterFailureCode } from '../failure-kinds.ts'
+import type { ClusterFailureCode } from '../../failure-kinds.ts'
 import {
   type ClusterNode,
   type Failure,
@@ -6,7 +6,7 @@ import {
   isBehindReverseProxy,
   MAX_NODES,
   type Observation,
-} from '../model.ts'
+} from '../../model.ts'
 import { type ClusterMembers, mergeMembers } from './members.ts'
 
 /** Returns the next wave to probe: one node for each member host that has not been probed yet. */

@@ -1,0 +1,37 @@
+import type { Evaluation, Failure, Observation, RaftMode } from '../../model.ts'
+import { createAgreementCheck, findSeparateNodes } from './agreement.ts'
+import { checkCoverage } from './coverage.ts'
+import { checkLimits } from './discovery.ts'
+import { classifyDiscovery } from './discovery-status.ts'
+import { type ClusterMembers, findRaftIds, mergeMembers } from './members.ts'
+import { findUnlistedNodes } from './unlisted-nodes.ts'
+
+/** What the Raft ports add to a poll: more required nodes and more failures, never fewer. */
+export interface MembershipCheck extends Omit<Evaluation, 'nodes'> {
+  cluster: ClusterMembers
+  /** The discovered nodes that must be ready too. */
+  unlisted: Observation[]
+  raftIdOf(node: Observation): string | undefined
+  /** Why a node's own member list fails the gate, if it does. */
+  failureOf(node: Observation): Failure | undefined
+}
+
+/** Compares the probed nodes with the members that they report. */
+export function checkMembership(probed: Observation[], mode: RaftMode): MembershipCheck {
+  const cluster = mergeMembers(probed)
+  const discovery = classifyDiscovery(probed, cluster, mode)
+  const unlisted = findUnlistedNodes(probed, discovery)
+  const required = [...probed.filter(({ isListed }) => isListed), ...unlisted]
+  const separateNodes = findSeparateNodes(probed, cluster)
+  const raftIds = findRaftIds(cluster.members)
+  return {
+    cluster,
+    discovery,
+    unlisted,
+    separateNodes,
+    clusterFailure:
+      checkLimits(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode),
+    raftIdOf: ({ url }) => raftIds.get(url.hostname),
+    failureOf: createAgreementCheck(probed, cluster, mode, separateNodes !== undefined),
+  }
+}
