@@ -28208,21 +28208,26 @@ function createDiagnosis(required, cluster) {
 ;// CONCATENATED MODULE: ./src/policy/membership/agreement.ts
 
 
-function createAgreementCheck(probed, cluster, mode, hasSeparateClusters) {
-    const claimedHosts = findHostsClaimedByOthers(probed, cluster);
+function requireAllMembers(cluster, hasSeparateClusters) {
     return (node) => {
-        const members = mode === 'strict' ? node.membership.members : node.latestMembers;
+        const { members, failure } = node.membership;
         if (members.length === 0)
-            return mode === 'strict' && (0,model/* isReady */.i_)(node) ? node.membership.failure : undefined;
-        const idCount = new Set(members.map(({ id }) => id)).size;
-        const host = (0,identity/* hostOf */.w4)(node);
-        const reportsOnlyItself = idCount === 1 && members.every((member) => cluster.resolve(member) === host);
-        const disagrees = mode === 'strict'
-            ? idCount < cluster.hostsById.size || hasSeparateClusters
-            : reportsOnlyItself && claimedHosts.has(host);
-        return disagrees ? { code: 'membership-mismatch', members } : undefined;
+            return (0,model/* isReady */.i_)(node) ? failure : undefined;
+        const agrees = countIds(members) >= cluster.hostsById.size && !hasSeparateClusters;
+        return agrees ? undefined : { code: 'membership-mismatch', members };
     };
 }
+function rejectRebuiltNodes(probed, cluster) {
+    const claimedHosts = findHostsClaimedByOthers(probed, cluster);
+    return (node) => {
+        const members = node.latestMembers;
+        const host = (0,identity/* hostOf */.w4)(node);
+        const reportsOnlyItself = countIds(members) === 1 && members.every((member) => cluster.resolve(member) === host);
+        const wasRebuilt = reportsOnlyItself && claimedHosts.has(host);
+        return wasRebuilt ? { code: 'membership-mismatch', members } : undefined;
+    };
+}
+const countIds = (members) => new Set(members.map(({ id }) => id)).size;
 function findSeparateNodes(probed, { resolve }) {
     const nodes = probed.filter((node) => node.isListed && node.latestMembers.some((member) => resolve(member) === (0,identity/* hostOf */.w4)(node)));
     for (const node of nodes) {
@@ -28342,7 +28347,9 @@ function checkMembership(probed, mode) {
         separateNodes,
         clusterFailure: (0,membership_discovery/* checkLimits */.J)(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode),
         raftIdOf: ({ url }) => raftIds.get(url.hostname),
-        failureOf: createAgreementCheck(probed, cluster, mode, separateNodes !== undefined),
+        failureOf: mode === 'strict'
+            ? requireAllMembers(cluster, separateNodes !== undefined)
+            : rejectRebuiltNodes(probed, cluster),
     };
 }
 

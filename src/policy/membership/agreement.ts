@@ -1,35 +1,37 @@
-import { type Failure, isReady, type Observation, type RaftMode } from '../../model.ts'
+import { type Failure, isReady, type Member, type Observation } from '../../model.ts'
 import { hostOf } from '../identity.ts'
 import type { ClusterMembers } from './members.ts'
 
-/**
- * Returns a check that a node belongs to the same cluster as the others. In strict mode, it must
- * report every member. Otherwise, it fails only if it was rebuilt as a single-node cluster.
- */
-export function createAgreementCheck(
-  probed: Observation[],
+/** Returns a failure if a node's member list shows that it is not in one cluster with the others. */
+export type AgreementCheck = (node: Observation) => Failure | undefined
+
+/** With `raft-port` set, a node must report every member of one cluster, in this poll. */
+export function requireAllMembers(
   cluster: ClusterMembers,
-  mode: RaftMode,
   hasSeparateClusters: boolean,
-): (node: Observation) => Failure | undefined {
-  const claimedHosts = findHostsClaimedByOthers(probed, cluster)
-
+): AgreementCheck {
   return (node) => {
-    const members = mode === 'strict' ? node.membership.members : node.latestMembers
-    if (members.length === 0)
-      return mode === 'strict' && isReady(node) ? node.membership.failure : undefined
-
-    const idCount = new Set(members.map(({ id }) => id)).size
-    const host = hostOf(node)
-    const reportsOnlyItself =
-      idCount === 1 && members.every((member) => cluster.resolve(member) === host)
-    const disagrees =
-      mode === 'strict'
-        ? idCount < cluster.hostsById.size || hasSeparateClusters
-        : reportsOnlyItself && claimedHosts.has(host)
-    return disagrees ? { code: 'membership-mismatch', members } : undefined
+    const { members, failure } = node.membership
+    if (members.length === 0) return isReady(node) ? failure : undefined
+    const agrees = countIds(members) >= cluster.hostsById.size && !hasSeparateClusters
+    return agrees ? undefined : { code: 'membership-mismatch', members }
   }
 }
+
+/** By default, a node fails only if it reports itself as the sole member while others list it. */
+export function rejectRebuiltNodes(probed: Observation[], cluster: ClusterMembers): AgreementCheck {
+  const claimedHosts = findHostsClaimedByOthers(probed, cluster)
+  return (node) => {
+    const members = node.latestMembers
+    const host = hostOf(node)
+    const reportsOnlyItself =
+      countIds(members) === 1 && members.every((member) => cluster.resolve(member) === host)
+    const wasRebuilt = reportsOnlyItself && claimedHosts.has(host)
+    return wasRebuilt ? { code: 'membership-mismatch', members } : undefined
+  }
+}
+
+const countIds = (members: Member[]): number => new Set(members.map(({ id }) => id)).size
 
 /** Finds two listed nodes that each report themselves as a member, but share no member's host. */
 export function findSeparateNodes(

@@ -1,5 +1,10 @@
-import type { Evaluation, Failure, Observation, RaftMode } from '../../model.ts'
-import { createAgreementCheck, findSeparateNodes } from './agreement.ts'
+import type { Evaluation, Observation, RaftMode } from '../../model.ts'
+import {
+  type AgreementCheck,
+  findSeparateNodes,
+  rejectRebuiltNodes,
+  requireAllMembers,
+} from './agreement.ts'
 import { checkCoverage } from './coverage.ts'
 import { checkLimits } from './discovery.ts'
 import { classifyDiscovery } from './discovery-status.ts'
@@ -13,7 +18,7 @@ export interface MembershipCheck extends Omit<Evaluation, 'nodes'> {
   unlisted: Observation[]
   raftIdOf(node: Observation): string | undefined
   /** Why a node's own member list fails the gate, if it does. */
-  failureOf(node: Observation): Failure | undefined
+  failureOf: AgreementCheck
 }
 
 /** Compares the probed nodes with the members that they report. */
@@ -32,6 +37,9 @@ export function checkMembership(probed: Observation[], mode: RaftMode): Membersh
     clusterFailure:
       checkLimits(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode),
     raftIdOf: ({ url }) => raftIds.get(url.hostname),
-    failureOf: createAgreementCheck(probed, cluster, mode, separateNodes !== undefined),
+    failureOf:
+      mode === 'strict'
+        ? requireAllMembers(cluster, separateNodes !== undefined)
+        : rejectRebuiltNodes(probed, cluster),
   }
 }
