@@ -26773,7 +26773,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7625);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4423);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4059);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
 /* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7484);
@@ -28389,7 +28389,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 4423:
+/***/ 4059:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -29771,7 +29771,7 @@ function assertFloat32(arg) {
     }
 }
 
-;// CONCATENATED MODULE: ./src/probe/member-list.ts
+;// CONCATENATED MODULE: ./src/probe/raft/member-list.ts
 
 
 const PREFIX_BYTES = 5;
@@ -29841,7 +29841,7 @@ function readField(message, field) {
 var external_node_events_ = __nccwpck_require__(8474);
 // EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __nccwpck_require__(7030);
-;// CONCATENATED MODULE: ./src/probe/raft-socket.ts
+;// CONCATENATED MODULE: ./src/probe/raft/socket.ts
 
 
 
@@ -29881,7 +29881,7 @@ async function giveUpAfter(timeoutMs, signal) {
     throw new errors/* ProbeError */.B((0,deadline/* toTimeoutFailure */.P)(false, timeoutMs));
 }
 
-;// CONCATENATED MODULE: ./src/probe/raft.ts
+;// CONCATENATED MODULE: ./src/probe/raft/query.ts
 
 
 
@@ -29931,6 +29931,21 @@ async function queryMembers(target, nodeDeadline) {
         controller.abort();
     }
 }
+
+;// CONCATENATED MODULE: ./src/probe/raft/membership.ts
+
+const BEST_EFFORT_TIMEOUT_MS = 1_500;
+async function probeMembership({ url: { hostname } }, { raft, timeoutMs }, healthProbe, deadline) {
+    const limits = raft.mode === 'strict'
+        ? { timeoutMs }
+        : {
+            timeoutMs: Math.min(timeoutMs, BEST_EFFORT_TIMEOUT_MS),
+            provenPath: healthProbe.then(findProvenPath),
+        };
+    const groups = await Promise.all(raft.ports.map((port) => queryMembers({ hostname, port, ...limits }, deadline)));
+    return { membership: combineGroups(groups), requests: groups };
+}
+const findProvenPath = ({ response, durationMs }) => response?.remoteAddress ? { address: response.remoteAddress, latencyMs: durationMs } : undefined;
 function combineGroups(groups) {
     if (groups.some(({ isOversized }) => isOversized))
         return { members: [], isOversized: true };
@@ -29944,37 +29959,27 @@ function combineGroups(groups) {
 
 
 
-const BEST_EFFORT_RAFT_TIMEOUT_MS = 1_500;
 function probeNode(node, inputs, network) {
-    const { capability, raft, timeoutMs } = inputs;
-    const { hostname } = node.url;
     const connection = network.connect(node);
-    return (0,deadline/* withDeadline */.N)(timeoutMs, async (deadline) => {
+    return (0,deadline/* withDeadline */.N)(inputs.timeoutMs, async (deadline) => {
         const healthProbe = (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline);
-        const limits = raft.mode === 'strict'
-            ? { timeoutMs }
-            : {
-                timeoutMs: Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS),
-                provenPath: healthProbe.then(findProvenPath),
-            };
-        const [resolvedAddress, health, groups] = await Promise.all([
-            (0,dns/* resolveAddress */.tG)(hostname, deadline.signal),
+        const [resolvedAddress, health, raft] = await Promise.all([
+            (0,dns/* resolveAddress */.tG)(node.url.hostname, deadline.signal),
             healthProbe.finally(connection.close),
-            Promise.all(raft.ports.map((port) => queryMembers({ hostname, port, ...limits }, deadline))),
+            probeMembership(node, inputs, healthProbe, deadline),
         ]);
-        for (const request of [health, ...groups])
+        for (const request of [health, ...raft.requests])
             network.trace?.({ ...request, resolvedAddress });
         return {
             ...node,
             resolvedAddress,
             proxy: connection.proxy,
-            health: parseHealth(health, capability),
-            membership: combineGroups(groups),
+            health: parseHealth(health, inputs.capability),
+            membership: raft.membership,
             latencyMs: health.durationMs,
         };
     });
 }
-const findProvenPath = ({ response, durationMs }) => response?.remoteAddress ? { address: response.remoteAddress, latencyMs: durationMs } : undefined;
 
 // EXTERNAL MODULE: ./src/policy/queue-answers.ts
 var queue_answers = __nccwpck_require__(5867);

@@ -562,7 +562,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8410);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6262);
 /* harmony import */ var _output_result_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1636);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(6423);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(9187);
 /* harmony import */ var _probe_transport_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(1970);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(1337);
 
@@ -2065,7 +2065,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 6423:
+/***/ 9187:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -3430,7 +3430,7 @@ function assertFloat32(arg) {
     }
 }
 
-;// CONCATENATED MODULE: ./src/probe/member-list.ts
+;// CONCATENATED MODULE: ./src/probe/raft/member-list.ts
 
 
 const PREFIX_BYTES = 5;
@@ -3500,7 +3500,7 @@ function readField(message, field) {
 var external_node_events_ = __nccwpck_require__(8474);
 // EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __nccwpck_require__(7030);
-;// CONCATENATED MODULE: ./src/probe/raft-socket.ts
+;// CONCATENATED MODULE: ./src/probe/raft/socket.ts
 
 
 
@@ -3540,7 +3540,7 @@ async function giveUpAfter(timeoutMs, signal) {
     throw new errors/* ProbeError */.B((0,deadline/* toTimeoutFailure */.P)(false, timeoutMs));
 }
 
-;// CONCATENATED MODULE: ./src/probe/raft.ts
+;// CONCATENATED MODULE: ./src/probe/raft/query.ts
 
 
 
@@ -3590,6 +3590,21 @@ async function queryMembers(target, nodeDeadline) {
         controller.abort();
     }
 }
+
+;// CONCATENATED MODULE: ./src/probe/raft/membership.ts
+
+const BEST_EFFORT_TIMEOUT_MS = 1_500;
+async function probeMembership({ url: { hostname } }, { raft, timeoutMs }, healthProbe, deadline) {
+    const limits = raft.mode === 'strict'
+        ? { timeoutMs }
+        : {
+            timeoutMs: Math.min(timeoutMs, BEST_EFFORT_TIMEOUT_MS),
+            provenPath: healthProbe.then(findProvenPath),
+        };
+    const groups = await Promise.all(raft.ports.map((port) => queryMembers({ hostname, port, ...limits }, deadline)));
+    return { membership: combineGroups(groups), requests: groups };
+}
+const findProvenPath = ({ response, durationMs }) => response?.remoteAddress ? { address: response.remoteAddress, latencyMs: durationMs } : undefined;
 function combineGroups(groups) {
     if (groups.some(({ isOversized }) => isOversized))
         return { members: [], isOversized: true };
@@ -3603,37 +3618,27 @@ function combineGroups(groups) {
 
 
 
-const BEST_EFFORT_RAFT_TIMEOUT_MS = 1_500;
 function probeNode(node, inputs, network) {
-    const { capability, raft, timeoutMs } = inputs;
-    const { hostname } = node.url;
     const connection = network.connect(node);
-    return (0,deadline/* withDeadline */.N)(timeoutMs, async (deadline) => {
+    return (0,deadline/* withDeadline */.N)(inputs.timeoutMs, async (deadline) => {
         const healthProbe = (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline);
-        const limits = raft.mode === 'strict'
-            ? { timeoutMs }
-            : {
-                timeoutMs: Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS),
-                provenPath: healthProbe.then(findProvenPath),
-            };
-        const [resolvedAddress, health, groups] = await Promise.all([
-            (0,dns/* resolveAddress */.tG)(hostname, deadline.signal),
+        const [resolvedAddress, health, raft] = await Promise.all([
+            (0,dns/* resolveAddress */.tG)(node.url.hostname, deadline.signal),
             healthProbe.finally(connection.close),
-            Promise.all(raft.ports.map((port) => queryMembers({ hostname, port, ...limits }, deadline))),
+            probeMembership(node, inputs, healthProbe, deadline),
         ]);
-        for (const request of [health, ...groups])
+        for (const request of [health, ...raft.requests])
             network.trace?.({ ...request, resolvedAddress });
         return {
             ...node,
             resolvedAddress,
             proxy: connection.proxy,
-            health: parseHealth(health, capability),
-            membership: combineGroups(groups),
+            health: parseHealth(health, inputs.capability),
+            membership: raft.membership,
             latencyMs: health.durationMs,
         };
     });
 }
-const findProvenPath = ({ response, durationMs }) => response?.remoteAddress ? { address: response.remoteAddress, latencyMs: durationMs } : undefined;
 
 // EXTERNAL MODULE: ./src/policy/queue-answers.ts
 var queue_answers = __nccwpck_require__(5867);

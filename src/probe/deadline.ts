@@ -12,6 +12,8 @@ export async function withDeadline<T>(
   work: (deadline: Deadline) => Promise<T>,
   outer?: Deadline,
 ): Promise<T> {
+  // Not `AbortSignal.timeout`: inside `AbortSignal.any`, it never fires after a garbage collection
+  // on Node.js 20.
   const controller = new AbortController()
   const timer = setTimeout(() => controller.abort(), timeoutMs)
   const signal = outer ? AbortSignal.any([outer.signal, controller.signal]) : controller.signal

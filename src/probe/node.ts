@@ -2,12 +2,8 @@ import type { ClusterNode, Inputs, ProbeResult } from '../model.ts'
 import { withDeadline } from './deadline.ts'
 import { resolveAddress } from './dns.ts'
 import { createHealthRequest, parseHealth } from './health.ts'
-import { type Exchange, exchange, type Network } from './http.ts'
-import { combineGroups, queryMembers } from './raft.ts'
-import type { ProvenPath } from './raft-socket.ts'
-
-/** Unless `raft-port` is set. A listener answers in milliseconds, and a lost packet is resent after 1 s. */
-const BEST_EFFORT_RAFT_TIMEOUT_MS = 1_500
+import { exchange, type Network } from './http.ts'
+import { probeMembership } from './raft/membership.ts'
 
 /** Probes a node's health endpoint and Raft ports concurrently, within `timeout`. */
 export function probeNode(
@@ -15,36 +11,24 @@ export function probeNode(
   inputs: Inputs,
   network: Network,
 ): Promise<ProbeResult> {
-  const { capability, raft, timeoutMs } = inputs
-  const { hostname } = node.url
   const connection = network.connect(node)
 
-  return withDeadline(timeoutMs, async (deadline) => {
+  return withDeadline(inputs.timeoutMs, async (deadline) => {
     const healthProbe = exchange(connection, createHealthRequest(node), deadline)
-    const limits =
-      raft.mode === 'strict'
-        ? { timeoutMs }
-        : {
-            timeoutMs: Math.min(timeoutMs, BEST_EFFORT_RAFT_TIMEOUT_MS),
-            provenPath: healthProbe.then(findProvenPath),
-          }
-    const [resolvedAddress, health, groups] = await Promise.all([
-      resolveAddress(hostname, deadline.signal),
+    const [resolvedAddress, health, raft] = await Promise.all([
+      resolveAddress(node.url.hostname, deadline.signal),
       healthProbe.finally(connection.close),
-      Promise.all(raft.ports.map((port) => queryMembers({ hostname, port, ...limits }, deadline))),
+      probeMembership(node, inputs, healthProbe, deadline),
     ])
-    for (const request of [health, ...groups]) network.trace?.({ ...request, resolvedAddress })
+    for (const request of [health, ...raft.requests])
+      network.trace?.({ ...request, resolvedAddress })
     return {
       ...node,
       resolvedAddress,
       proxy: connection.proxy,
-      health: parseHealth(health, capability),
-      membership: combineGroups(groups),
+      health: parseHealth(health, inputs.capability),
+      membership: raft.membership,
       latencyMs: health.durationMs,
     }
   })
 }
-
-/** A response through the runner's proxy has no address, and proves nothing about the direct path. */
-const findProvenPath = ({ response, durationMs }: Exchange): ProvenPath | undefined =>
-  response?.remoteAddress ? { address: response.remoteAddress, latencyMs: durationMs } : undefined

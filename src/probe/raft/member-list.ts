@@ -1,5 +1,5 @@
 import { BinaryReader } from '@bufbuild/protobuf/wire'
-import { MAX_MEMBER_LIST_BYTES, MAX_NODES, type Member } from '../model.ts'
+import { MAX_MEMBER_LIST_BYTES, MAX_NODES, type Member } from '../../model.ts'
 
 /** A gRPC message starts with a compression flag and a four-byte length. */
 const PREFIX_BYTES = 5

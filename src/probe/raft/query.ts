@@ -1,9 +1,9 @@
 import http2 from 'node:http2'
-import type { Membership, RequestTrace } from '../model.ts'
-import { type Deadline, toTimeoutFailure } from './deadline.ts'
-import { classifyError } from './errors.ts'
+import type { Membership, RequestTrace } from '../../model.ts'
+import { type Deadline, toTimeoutFailure } from '../deadline.ts'
+import { classifyError } from '../errors.ts'
 import { OversizedListError, readMemberList } from './member-list.ts'
-import { connectToRaftPort, type RaftPort } from './raft-socket.ts'
+import { connectToRaftPort, type RaftPort } from './socket.ts'
 
 const RPC_HEADERS = {
   ':method': 'POST',
@@ -52,11 +52,4 @@ export async function queryMembers(target: RaftPort, nodeDeadline: Deadline): Pr
     session?.destroy()
     controller.abort() // Closes the sockets.
   }
-}
-
-/** A node reports its members only if every one of its groups does. */
-export function combineGroups(groups: Membership[]): Membership {
-  if (groups.some(({ isOversized }) => isOversized)) return { members: [], isOversized: true }
-  const failure = groups.find(({ failure }) => failure)?.failure
-  return failure ? { members: [], failure } : { members: groups.flatMap(({ members }) => members) }
 }

@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
-import { type Deadline, toTimeoutFailure } from './deadline.ts'
-import { lookupAnyHost, stripBrackets } from './dns.ts'
-import { ProbeError } from './errors.ts'
+import { type Deadline, toTimeoutFailure } from '../deadline.ts'
+import { lookupAnyHost, stripBrackets } from '../dns.ts'
+import { ProbeError } from '../errors.ts'
 
 /** A node's Raft port, and how long to wait for it. */
 export interface RaftPort {

@@ -1,11 +1,11 @@
 import { once } from 'node:events'
 import http2 from 'node:http2'
 import { expect, test } from 'vitest'
-import { withDeadline } from '../../src/probe/deadline.ts'
-import { queryMembers } from '../../src/probe/raft.ts'
-import { membersAt } from '../builders/nodes.ts'
-import { encodeMembers } from '../fakes/grpc.ts'
-import { listen } from '../fakes/listen.ts'
+import { withDeadline } from '../../../src/probe/deadline.ts'
+import { queryMembers } from '../../../src/probe/raft/query.ts'
+import { membersAt } from '../../builders/nodes.ts'
+import { encodeMembers } from '../../fakes/grpc.ts'
+import { listen } from '../../fakes/listen.ts'
 
 async function query(server, timeoutMs = 600_000) {
   const port = await listen(server)
