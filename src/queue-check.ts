@@ -24,7 +24,7 @@ export async function confirmQueues(
   async function query(node: ClusterNode): Promise<void> {
     for (let names = inputs.queues; names.length > 0; ) {
       const answers = await lookUpQueues(node, names, inputs, network)
-      queues = mergeAnswers([...queues, ...answers], evaluation)
+      queues = mergeAnswers([...queues, ...answers])
 
       const findNext = () =>
         performance.now() < endsAt ? findRetryable(queues, answers, evaluation) : []
@@ -51,8 +51,10 @@ export async function previewQueues(
   const answers = await withDeadline(inputs.timeoutMs, (deadline) =>
     Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))),
   )
-  const atRisk = findQueuesAtRisk(earlier, evaluation)
-  return mergeAnswers([...inputs.queues.map(toUnchecked), ...answers.flat(), ...atRisk], evaluation)
+  const atRisk = findQueuesAtRisk([...answers.flat(), ...earlier], evaluation)
+  return mergeAnswers([...inputs.queues.map(toUnchecked), ...answers.flat()]).map(
+    (queue) => atRisk.find(({ name }) => name === queue.name) ?? queue,
+  )
 }
 
 const toUnchecked = (name: string): Queue => ({ name, state: 'not-queried' })

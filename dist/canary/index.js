@@ -28100,15 +28100,7 @@ const PRECEDENCE = {
     'no-response': 6,
     'not-queried': 7,
 };
-function mergeAnswers(answers, evaluation) {
-    const atRisk = new Set(findQueuesAtRisk(answers, evaluation));
-    function rankOf(answer) {
-        if (atRisk.has(answer))
-            return -1;
-        if (isThrottled(answer))
-            return PRECEDENCE.unavailable;
-        return PRECEDENCE[answer.state];
-    }
+function mergeAnswers(answers) {
     const best = new Map();
     for (const answer of answers) {
         const other = best.get(answer.name);
@@ -28117,6 +28109,7 @@ function mergeAnswers(answers, evaluation) {
     }
     return [...best.values()];
 }
+const rankOf = (answer) => PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state];
 const findQueuesAtRisk = (answers, evaluation) => hasOldNode(evaluation) ? answers.filter(({ state }) => state === 'partitioned') : [];
 const hasOldNode = ({ nodes }) => nodes.some(({ health, earlierNotReady }) => [health.failure?.code, earlierNotReady?.code].includes('too-old'));
 function findRetryable(queues, answers, evaluation) {
@@ -30082,7 +30075,7 @@ async function confirmQueues(evaluation, inputs, network) {
     async function query(node) {
         for (let names = inputs.queues; names.length > 0;) {
             const answers = await lookUpQueues(node, names, inputs, network);
-            queues = (0,queue_answers/* mergeAnswers */.O$)([...queues, ...answers], evaluation);
+            queues = (0,queue_answers/* mergeAnswers */.O$)([...queues, ...answers]);
             const findNext = () => performance.now() < endsAt ? (0,queue_answers/* findRetryable */.S2)(queues, answers, evaluation) : [];
             const hasProgressed = answers.some(({ state }) => state === 'partitioned');
             if (!hasProgressed && findNext().length > 0)
@@ -30096,8 +30089,8 @@ async function confirmQueues(evaluation, inputs, network) {
 async function previewQueues(evaluation, earlier, inputs, network) {
     const nodes = evaluation.nodes.filter(model/* isReady */.i_);
     const answers = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))));
-    const atRisk = (0,queue_answers/* findQueuesAtRisk */.Ou)(earlier, evaluation);
-    return (0,queue_answers/* mergeAnswers */.O$)([...inputs.queues.map(toUnchecked), ...answers.flat(), ...atRisk], evaluation);
+    const atRisk = (0,queue_answers/* findQueuesAtRisk */.Ou)([...answers.flat(), ...earlier], evaluation);
+    return (0,queue_answers/* mergeAnswers */.O$)([...inputs.queues.map(toUnchecked), ...answers.flat()]).map((queue) => atRisk.find(({ name }) => name === queue.name) ?? queue);
 }
 const toUnchecked = (name) => ({ name, state: 'not-queried' });
 

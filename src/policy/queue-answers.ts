@@ -14,14 +14,7 @@ const PRECEDENCE: Record<QueueState, number> = {
 }
 
 /** Keeps the answer that takes precedence for each queue, in order of first appearance. */
-export function mergeAnswers(answers: Queue[], evaluation: Evaluation): Queue[] {
-  const atRisk = new Set(findQueuesAtRisk(answers, evaluation))
-  function rankOf(answer: Queue): number {
-    if (atRisk.has(answer)) return -1
-    if (isThrottled(answer)) return PRECEDENCE.unavailable // A real rejection says more.
-    return PRECEDENCE[answer.state]
-  }
-
+export function mergeAnswers(answers: Queue[]): Queue[] {
   const best = new Map<string, Queue>()
   for (const answer of answers) {
     const other = best.get(answer.name)
@@ -29,6 +22,10 @@ export function mergeAnswers(answers: Queue[], evaluation: Evaluation): Queue[] 
   }
   return [...best.values()]
 }
+
+/** A real rejection says more than a rate limit. */
+const rankOf = (answer: Queue): number =>
+  PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state]
 
 /**
  * Returns the queues that an old node endangers. One `partitioned` answer settles that, because an

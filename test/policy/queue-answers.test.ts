@@ -17,12 +17,9 @@ test.each([
     [winner, loser],
     [loser, winner],
   ])
-    expect(
-      mergeAnswers(
-        states.map((state) => ({ name: 'a.fifo', state })),
-        verdictOf([listed('kv1')]),
-      ),
-    ).toEqual([{ name: 'a.fifo', state: winner }])
+    expect(mergeAnswers(states.map((state) => ({ name: 'a.fifo', state })))).toEqual([
+      { name: 'a.fifo', state: winner },
+    ])
 })
 
 const PARTITIONED = { state: 'partitioned' }
@@ -35,8 +32,7 @@ function retry(answersByQueue, nodes) {
   const answers = answersByQueue.flatMap((some, n) =>
     some.map((one) => ({ name: `q${n}`, ...one })),
   )
-  const evaluation = verdictOf(nodes)
-  return findRetryable(mergeAnswers(answers, evaluation), answers, evaluation)
+  return findRetryable(mergeAnswers(answers), answers, verdictOf(nodes))
 }
 
 test.each([
