@@ -1,6 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type ClusterNode, type Evaluation, type Inputs, isReady, type Queue } from './model.ts'
+import {
+  type ClusterNode,
+  type Evaluation,
+  type Inputs,
+  isReady,
+  type Queue,
+  type Verdict,
+} from './model.ts'
 import { findQueuesAtRisk, findRetryable, mergeAnswers } from './policy/queue-answers.ts'
+import { hasOnlyOutages } from './policy/verdict.ts'
 import { withDeadline } from './probe/deadline.ts'
 import type { Network } from './probe/http.ts'
 import { lookUpQueues } from './probe/queue-lookup.ts'
@@ -9,10 +17,54 @@ import { lookUpQueues } from './probe/queue-lookup.ts'
 const ELECTION_GRACE_MS = 5_000
 const LOOKUP_INTERVAL_MS = 250
 
+/** Decides when to look up `queues` during a run. Only what `confirm` returns can affect a verdict. */
+export class QueueCheck {
+  readonly #inputs: Inputs
+  readonly #network: Network
+  #latest: Queue[] = []
+
+  constructor(inputs: Inputs, network: Network) {
+    this.#inputs = inputs
+    this.#network = network
+  }
+
+  /** Returns fresh answers if the verdict depends on them, and otherwise none. */
+  async confirm(evaluation: Evaluation): Promise<Queue[]> {
+    if (!hasOnlyOutages(evaluation)) return []
+    this.#latest = await confirmQueues(evaluation, this.#inputs, this.#network)
+    return this.#latest
+  }
+
+  /** Adds fresh answers to the final verdict, for the report. */
+  async show(verdict: Verdict): Promise<Verdict> {
+    if (!hasOnlyOutages(verdict)) await this.#preview(verdict, this.#inputs.timeoutMs)
+    return this.#addLatest(verdict)
+  }
+
+  /** Adds the latest answers to an interim verdict. Looks them up only if there are none yet. */
+  async showWhileWaiting(verdict: Verdict, leftMs: number): Promise<Verdict> {
+    const hasAnswers = this.#latest.some(({ state }) => state !== 'not-queried')
+    if (!hasOnlyOutages(verdict) && !hasAnswers)
+      await this.#preview(verdict, Math.min(this.#inputs.timeoutMs, leftMs))
+    return this.#addLatest(verdict)
+  }
+
+  async #preview(evaluation: Evaluation, timeoutMs: number): Promise<void> {
+    const inputs = { ...this.#inputs, timeoutMs }
+    this.#latest = await previewQueues(evaluation, this.#latest, inputs, this.#network)
+  }
+
+  #addLatest(verdict: Verdict): Verdict {
+    return verdict.outcome === 'passed-with-warning'
+      ? verdict
+      : { ...verdict, queues: this.#latest }
+  }
+}
+
 // Every ready node is queried, because without `--raftSqsMap` only the leader answers.
 
 /** Looks up `queues` when the verdict depends on them, and retries through a leader election. */
-export async function confirmQueues(
+async function confirmQueues(
   evaluation: Evaluation,
   inputs: Inputs,
   network: Network,
@@ -41,7 +93,7 @@ export async function confirmQueues(
  * Looks up `queues` only to show them: once, and within one `timeout` in total. A queue that an
  * earlier lookup found at risk stays so.
  */
-export async function previewQueues(
+async function previewQueues(
   evaluation: Evaluation,
   earlier: Queue[],
   inputs: Inputs,

@@ -15,7 +15,8 @@ const ALLOWED: Record<string, string[]> = {
   report: ['policy'], // No packages, and so no I/O.
   output: ['report', 'packages'],
   'queue-check.ts': ['policy', 'probe', 'packages'],
-  'poll.ts': ['queue-check.ts', 'policy', 'probe', 'packages'],
+  'wait.ts': ['packages'],
+  'poll.ts': ['wait.ts', 'queue-check.ts', 'policy', 'probe'],
   'lifecycle.ts': ['report', 'output', 'packages'],
   'gate.ts': ['lifecycle.ts', 'inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],
   canary: ['lifecycle.ts', 'inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],

@@ -26773,7 +26773,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7625);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4059);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9009);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
 /* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7484);
@@ -26805,8 +26805,8 @@ await (0,_lifecycle_js__WEBPACK_IMPORTED_MODULE_1__/* .runLifecycle */ .C)(invoc
     }));
     const leaderDeadline = performance.now() + inputs.waitMs;
     const network = { connect: _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__/* .connectDirectly */ .F, trace: publisher.trace };
-    const gate = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_3__/* .pollCluster */ .C)(inputs, network, progress.onPoll);
-    const timeline = progress.stop();
+    const gate = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_3__/* .pollCluster */ .C)(inputs, network, progress.onRetry);
+    const timeline = progress.stop(gate);
     if (gate.outcome !== 'passed')
         return { report: (0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__/* .describeVerdict */ .X)(gate, context, timeline) };
     publisher.log.write((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toLogEntry */ .UI)((0,_report_js__WEBPACK_IMPORTED_MODULE_8__/* .toGateRow */ .DT)(gate, inputs)));
@@ -27846,14 +27846,17 @@ function trackProgress(context, log) {
         log.write(stamp(`Still waiting, ${timeLeft()}: ${status}`));
     }
     const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined;
-    function onPoll(verdict, willRetry) {
+    function onRetry(verdict) {
+        lastFailedPoll = verdict;
         status = (0,_report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__/* .summarize */ .e)(verdict, capability);
-        if (!states && !willRetry)
-            return;
         if (!states) {
             log.write(`Waiting up to ${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}: ${status}`);
             log.write(`${(0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .toNumberedList */ .SO)((0,_report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .T)(verdict, context))}\n`);
         }
+        logChanges(verdict);
+        tick();
+    }
+    function logChanges(verdict) {
         const current = collectStates(verdict);
         const changes = describeChanges(states, current).map(stamp);
         for (const change of changes)
@@ -27861,22 +27864,20 @@ function trackProgress(context, log) {
         entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES);
         entryCount += changes.length;
         states = current;
-        if (!willRetry)
-            return;
-        lastFailedPoll = verdict;
-        tick();
     }
-    function stop() {
+    function stop(verdict) {
         clearInterval(ticker);
         log.setStatusLine('');
         if (!states)
             return undefined;
+        if (verdict)
+            logChanges(verdict);
         log.write('');
         const omittedCount = entryCount - entries.length;
         const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : [];
         return { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] };
     }
-    return { onPoll, lastFailedPoll: () => lastFailedPoll, stop };
+    return { onRetry, lastFailedPoll: () => lastFailedPoll, stop };
 }
 function collectStates({ nodes, clusterFailure }) {
     const states = new Map();
@@ -28382,7 +28383,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 4059:
+/***/ 9009:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -28391,8 +28392,6 @@ __nccwpck_require__.d(__webpack_exports__, {
   C: () => (/* binding */ pollCluster)
 });
 
-// EXTERNAL MODULE: external "node:timers/promises"
-var promises_ = __nccwpck_require__(8500);
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
 // EXTERNAL MODULE: ./src/policy/history.ts
@@ -29834,6 +29833,8 @@ function readField(message, field) {
 var external_node_events_ = __nccwpck_require__(8474);
 // EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __nccwpck_require__(7030);
+// EXTERNAL MODULE: external "node:timers/promises"
+var promises_ = __nccwpck_require__(8500);
 ;// CONCATENATED MODULE: ./src/probe/raft/socket.ts
 
 
@@ -30067,8 +30068,44 @@ function parseLookup({ response, failure }) {
 
 
 
+
 const ELECTION_GRACE_MS = 5_000;
 const LOOKUP_INTERVAL_MS = 250;
+class QueueCheck {
+    #inputs;
+    #network;
+    #latest = [];
+    constructor(inputs, network) {
+        this.#inputs = inputs;
+        this.#network = network;
+    }
+    async confirm(evaluation) {
+        if (!(0,policy_verdict/* hasOnlyOutages */.H_)(evaluation))
+            return [];
+        this.#latest = await confirmQueues(evaluation, this.#inputs, this.#network);
+        return this.#latest;
+    }
+    async show(verdict) {
+        if (!(0,policy_verdict/* hasOnlyOutages */.H_)(verdict))
+            await this.#preview(verdict, this.#inputs.timeoutMs);
+        return this.#addLatest(verdict);
+    }
+    async showWhileWaiting(verdict, leftMs) {
+        const hasAnswers = this.#latest.some(({ state }) => state !== 'not-queried');
+        if (!(0,policy_verdict/* hasOnlyOutages */.H_)(verdict) && !hasAnswers)
+            await this.#preview(verdict, Math.min(this.#inputs.timeoutMs, leftMs));
+        return this.#addLatest(verdict);
+    }
+    async #preview(evaluation, timeoutMs) {
+        const inputs = { ...this.#inputs, timeoutMs };
+        this.#latest = await previewQueues(evaluation, this.#latest, inputs, this.#network);
+    }
+    #addLatest(verdict) {
+        return verdict.outcome === 'passed-with-warning'
+            ? verdict
+            : { ...verdict, queues: this.#latest };
+    }
+}
 async function confirmQueues(evaluation, inputs, network) {
     const endsAt = performance.now() + ELECTION_GRACE_MS;
     let queues = inputs.queues.map(toUnchecked);
@@ -30094,6 +30131,27 @@ async function previewQueues(evaluation, earlier, inputs, network) {
 }
 const toUnchecked = (name) => ({ name, state: 'not-queried' });
 
+;// CONCATENATED MODULE: ./src/wait.ts
+
+const POLL_INTERVAL_MS = 1_000;
+class Wait {
+    #endsAt;
+    #isFinalPoll = false;
+    constructor(waitMs) {
+        this.#endsAt = performance.now() + waitMs;
+    }
+    get leftMs() {
+        return Math.max(0, this.#endsAt - performance.now());
+    }
+    get isOver() {
+        return this.#isFinalPoll || this.leftMs === 0;
+    }
+    async untilNextPoll() {
+        this.#isFinalPoll = this.leftMs <= POLL_INTERVAL_MS;
+        await (0,promises_.setTimeout)(Math.min(this.leftMs, POLL_INTERVAL_MS));
+    }
+}
+
 ;// CONCATENATED MODULE: ./src/poll.ts
 
 
@@ -30103,33 +30161,21 @@ const toUnchecked = (name) => ({ name, state: 'not-queried' });
 
 
 
-const POLL_INTERVAL_MS = 1_000;
-async function pollCluster(inputs, network, onPoll) {
+async function pollCluster(inputs, network, onRetry) {
     (0,dns/* configureDns */._j)(inputs.peers.length, inputs.timeoutMs);
-    const endsAt = performance.now() + inputs.waitMs;
-    const timeLeftMs = () => Math.max(0, endsAt - performance.now());
+    const wait = new Wait(inputs.waitMs);
+    const queues = new QueueCheck(inputs, network);
     let history = policy_history/* NO_HISTORY */.Vo;
-    let queues = [];
-    let isFinalPoll = false;
     for (;;) {
         const probed = await probeCluster(inputs, network, history);
         const evaluation = (0,policy_verdict/* evaluate */._3)(probed, inputs.raft.mode);
         history = (0,policy_history/* remember */.kY)(history, probed, evaluation.nodes);
-        const dependsOnQueues = (0,policy_verdict/* hasOnlyOutages */.H_)(evaluation);
-        if (dependsOnQueues)
-            queues = await confirmQueues(evaluation, inputs, network);
-        const willRetry = (0,policy_verdict/* isWorthRetrying */.J0)((0,policy_verdict/* decide */.LD)(evaluation, queues)) && !isFinalPoll && timeLeftMs() > 0;
-        const isFirstChance = queues.every(({ state }) => state === 'not-queried');
-        if (!dependsOnQueues && (isFirstChance || !willRetry)) {
-            const timeoutMs = willRetry ? Math.min(inputs.timeoutMs, timeLeftMs()) : inputs.timeoutMs;
-            queues = await previewQueues(evaluation, queues, { ...inputs, timeoutMs }, network);
-        }
-        const verdict = (0,policy_verdict/* decide */.LD)(evaluation, queues);
-        onPoll?.(verdict, willRetry);
-        if (!willRetry)
-            return verdict;
-        isFinalPoll = timeLeftMs() <= POLL_INTERVAL_MS;
-        await (0,promises_.setTimeout)(Math.min(timeLeftMs(), POLL_INTERVAL_MS));
+        const verdict = (0,policy_verdict/* decide */.LD)(evaluation, await queues.confirm(evaluation));
+        if (!(0,policy_verdict/* isWorthRetrying */.J0)(verdict) || wait.isOver)
+            return queues.show(verdict);
+        const shown = await queues.showWhileWaiting(verdict, wait.leftMs);
+        onRetry?.(shown);
+        await wait.untilNextPoll();
     }
 }
 async function probeCluster(inputs, network, history) {

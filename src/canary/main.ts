@@ -29,8 +29,8 @@ await runLifecycle(invocation, async ({ publisher, onCancel, deferInterruptions 
   const leaderDeadline = performance.now() + inputs.waitMs
   // Like the canary's own calls, its gate bypasses the runner's proxy.
   const network = { connect: connectDirectly, trace: publisher.trace }
-  const gate = await pollCluster(inputs, network, progress.onPoll)
-  const timeline = progress.stop()
+  const gate = await pollCluster(inputs, network, progress.onRetry)
+  const timeline = progress.stop(gate)
   if (gate.outcome !== 'passed') return { report: describeVerdict(gate, context, timeline) }
 
   publisher.log.write(toLogEntry(toGateRow(gate, inputs)))

@@ -16,11 +16,12 @@ const MAX_TIMELINE_ENTRIES = 100
 
 /** Follows a run that has to wait. A run that ends with its first poll logs nothing here. */
 export interface Progress {
-  onPoll(verdict: Verdict, willRetry: boolean): void
+  /** Takes each poll after which the run keeps waiting. */
+  onRetry(verdict: Verdict): void
   /** The last poll after which the run kept waiting. */
   lastFailedPoll(): Verdict | undefined
-  /** Ends the progress log. Returns the most recent state changes, if the run had to wait. */
-  stop(): Timeline | undefined
+  /** Ends the progress log with the final poll. Returns the latest state changes, if the run waited. */
+  stop(verdict?: Verdict): Timeline | undefined
 }
 
 /** Logs the advice once, each state change, a heartbeat, and on a terminal a live status line. */
@@ -46,36 +47,38 @@ export function trackProgress(context: Context, log: Log): Progress {
   }
   const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined
 
-  function onPoll(verdict: Verdict, willRetry: boolean) {
+  function onRetry(verdict: Verdict) {
+    lastFailedPoll = verdict
     status = summarize(verdict, capability)
-    if (!states && !willRetry) return
     if (!states) {
       log.write(`Waiting up to ${formatDuration(waitMs)}: ${status}`)
       log.write(`${toNumberedList(advise(verdict, context))}\n`)
     }
+    logChanges(verdict)
+    tick()
+  }
 
+  function logChanges(verdict: Verdict) {
     const current = collectStates(verdict)
     const changes = describeChanges(states, current).map(stamp)
     for (const change of changes) log.write(change)
     entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES)
     entryCount += changes.length
     states = current
-    if (!willRetry) return
-    lastFailedPoll = verdict
-    tick()
   }
 
-  function stop(): Timeline | undefined {
+  function stop(verdict?: Verdict): Timeline | undefined {
     clearInterval(ticker)
     log.setStatusLine('')
     if (!states) return undefined
+    if (verdict) logChanges(verdict)
     log.write('')
 
     const omittedCount = entryCount - entries.length
     const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : []
     return { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] }
   }
-  return { onPoll, lastFailedPoll: () => lastFailedPoll, stop }
+  return { onRetry, lastFailedPoll: () => lastFailedPoll, stop }
 }
 
 /** The name and state of each node by URL, and of the cluster while its membership check fails. */

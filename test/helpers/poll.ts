@@ -9,10 +9,10 @@ import { startFirewall } from '../fakes/firewall.ts'
  * Polls in this process, with a timeout that no busy machine exceeds. Discovery is off unless
  * `raft-port` is set. `bestEffort` queries that port as if it were the default one.
  */
-export function poll(values, { bestEffort = false, connect = connectDirectly, onPoll } = {}) {
+export function poll(values, { bestEffort = false, connect = connectDirectly, onRetry } = {}) {
   const inputs = inputsOf({ timeout: '20s', 'raft-port': 'none', ...values })
   if (bestEffort) inputs.raft = { ...inputs.raft, mode: 'best-effort' }
-  return pollCluster(inputs, { connect }, onPoll)
+  return pollCluster(inputs, { connect }, onRetry)
 }
 
 /** Each node's name and status, as in the `report` output. */

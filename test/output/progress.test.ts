@@ -12,11 +12,11 @@ afterEach(() => void vi.useRealTimers())
 function follow(polls, intervalMs) {
   const stream = createStream()
   const progress = trackProgress(contextOf({ wait: '10m' }), new Log(stream))
-  for (const [index, nodes] of polls.entries()) {
-    if (index > 0) vi.advanceTimersByTime(intervalMs)
-    progress.onPoll(verdictOf(nodes), index < polls.length - 1)
+  for (const nodes of polls.slice(0, -1)) {
+    progress.onRetry(verdictOf(nodes))
+    vi.advanceTimersByTime(intervalMs)
   }
-  const timeline = progress.stop()
+  const timeline = progress.stop(verdictOf(polls.at(-1)))
   vi.advanceTimersByTime(120_000)
   return { log: stream.text, timeline }
 }

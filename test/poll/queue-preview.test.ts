@@ -93,12 +93,12 @@ test('with `wait`, the lookup runs in the first poll with a ready node, and in t
   const cluster = await startLookupCluster(['old', 'old'], { host })
   const changes = [{ n1: 'ready' }, {}, { n2: 'ready' }]
   const counts = []
-  const onPoll = () => {
+  const onRetry = () => {
     counts.push(cluster.lookups.length)
     Object.assign(cluster.states, changes.shift())
   }
-  await poll({ ...cluster.inputs, queues: 'orders.fifo', wait: '10m' }, { onPoll })
-  expect(counts).toEqual([0, 1, 1, 3])
+  await poll({ ...cluster.inputs, queues: 'orders.fifo', wait: '10m' }, { onRetry })
+  expect([...counts, cluster.lookups.length]).toEqual([0, 1, 1, 3])
 })
 
 test('a lookup that hangs does not cost `wait` its final poll', async () => {

@@ -9,13 +9,14 @@ const PEERS = '127.0.0.2, 127.0.0.3'
 async function pollTwice(cluster, change) {
   const verdicts = []
   const done = new Error('two polls are enough')
-  const onPoll = (verdict) => {
+  const onRetry = (verdict) => {
     if (verdicts.push(verdict) === 2) throw done
     change()
   }
-  await expect(
-    poll({ ...cluster.inputs, peers: PEERS, wait: '10m' }, { bestEffort: true, onPoll }),
-  ).rejects.toBe(done)
+  await poll({ ...cluster.inputs, peers: PEERS, wait: '10m' }, { bestEffort: true, onRetry }).then(
+    (verdict) => verdicts.push(verdict),
+    (error) => expect(error).toBe(done),
+  )
   return verdicts
 }
 
