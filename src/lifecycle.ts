@@ -6,6 +6,8 @@ import { Publisher } from './output/publisher.ts'
 import type { Result } from './output/result.ts'
 import { CANCELED } from './report/messages/run-errors.ts'
 
+const CANCEL_SIGNALS = ['SIGINT', 'SIGTERM']
+
 /** How long an interrupted run waits for a slow reader of its output. */
 const FLUSH_TIMEOUT_MS = 1_000
 
@@ -27,19 +29,28 @@ export async function runLifecycle(
   process.exitCode = 1
 
   const publisher = new Publisher(invocation)
-  const interruptions = watchInterruptions()
+  const { signal, crashes } = watchInterruptions()
+  const interrupted = once(signal, 'abort').then(() => undefined)
+  let isDeferred = false
   let getCanceledResult = (): Result => ({ report: CANCELED })
   const run: Run = {
     publisher,
     onCancel(getResult) {
       getCanceledResult = getResult
     },
-    deferInterruptions: interruptions.defer,
+    deferInterruptions() {
+      isDeferred = true
+      return signal
+    },
   }
 
   try {
-    const finished = await Promise.race([stages(run), interruptions.first])
-    if (interruptions.crash) throw interruptions.crash.error
+    const running = stages(run)
+    const finished = await Promise.race([
+      running,
+      interrupted.then(() => (isDeferred ? running : undefined)),
+    ])
+    if (crashes.length > 0) throw crashes[0]
     publisher.publish(finished ?? getCanceledResult())
     if (finished?.hasPassed) process.exitCode = 0
   } catch (error) {
@@ -47,42 +58,24 @@ export async function runLifecycle(
     if (invocation.isCli && error instanceof InputError) process.exitCode = 2
   }
 
-  await Promise.race([publisher.flush(), interruptions.first.then(() => sleep(FLUSH_TIMEOUT_MS))])
-  return interruptions.signal ? exitBySignal(interruptions.signal) : process.exit()
+  await Promise.race([publisher.flush(), interrupted.then(() => sleep(FLUSH_TIMEOUT_MS))])
+  const endsBySignal = !isDeferred && CANCEL_SIGNALS.includes(signal.reason)
+  return endsBySignal ? exitBySignal(signal.reason) : process.exit()
 }
 
-/** What can end a run early: a signal, or an error thrown from a callback. */
-interface Interruptions {
-  /** Resolves at the first one that isn't deferred. */
-  first: Promise<undefined>
-  /** The signal that canceled the run, unless it was deferred. */
-  signal?: NodeJS.Signals
-  crash?: { error: unknown }
-  defer(): AbortSignal
-}
-
-function watchInterruptions(): Interruptions {
-  const immediate = new AbortController()
-  let deferred: AbortController | undefined
-  const interruptions: Interruptions = {
-    first: once(immediate.signal, 'abort').then(() => undefined),
-    defer() {
-      deferred ??= new AbortController()
-      return deferred.signal
-    },
-  }
-
-  const interrupt = () => (deferred ?? immediate).abort()
-  const cancel = (signal: NodeJS.Signals) => {
-    if (!deferred) interruptions.signal ??= signal
-    interrupt()
-  }
-  process.on('SIGINT', cancel).on('SIGTERM', cancel)
+/**
+ * Returns a signal that aborts when the run is canceled, with the name of the process signal as its
+ * reason, or when a callback throws. Neither ends the process, however often it happens.
+ */
+function watchInterruptions(): { signal: AbortSignal; crashes: unknown[] } {
+  const controller = new AbortController()
+  const crashes: unknown[] = []
+  for (const name of CANCEL_SIGNALS) process.on(name, () => controller.abort(name))
   process.on('uncaughtException', (error) => {
-    interruptions.crash ??= { error }
-    interrupt()
+    crashes.push(error)
+    controller.abort()
   })
-  return interruptions
+  return { signal: controller.signal, crashes }
 }
 
 function exitBySignal(signal: NodeJS.Signals): never {

@@ -27642,23 +27642,33 @@ class Publisher {
 
 
 
+const CANCEL_SIGNALS = ['SIGINT', 'SIGTERM'];
 const FLUSH_TIMEOUT_MS = 1_000;
 async function runLifecycle(invocation, stages) {
     process.exitCode = 1;
     const publisher = new Publisher(invocation);
-    const interruptions = watchInterruptions();
+    const { signal, crashes } = watchInterruptions();
+    const interrupted = (0,external_node_events_.once)(signal, 'abort').then(() => undefined);
+    let isDeferred = false;
     let getCanceledResult = () => ({ report: run_errors/* CANCELED */.wS });
     const run = {
         publisher,
         onCancel(getResult) {
             getCanceledResult = getResult;
         },
-        deferInterruptions: interruptions.defer,
+        deferInterruptions() {
+            isDeferred = true;
+            return signal;
+        },
     };
     try {
-        const finished = await Promise.race([stages(run), interruptions.first]);
-        if (interruptions.crash)
-            throw interruptions.crash.error;
+        const running = stages(run);
+        const finished = await Promise.race([
+            running,
+            interrupted.then(() => (isDeferred ? running : undefined)),
+        ]);
+        if (crashes.length > 0)
+            throw crashes[0];
         publisher.publish(finished ?? getCanceledResult());
         if (finished?.hasPassed)
             process.exitCode = 0;
@@ -27668,31 +27678,20 @@ async function runLifecycle(invocation, stages) {
         if (invocation.isCli && error instanceof model/* InputError */.dz)
             process.exitCode = 2;
     }
-    await Promise.race([publisher.flush(), interruptions.first.then(() => (0,promises_.setTimeout)(FLUSH_TIMEOUT_MS))]);
-    return interruptions.signal ? exitBySignal(interruptions.signal) : process.exit();
+    await Promise.race([publisher.flush(), interrupted.then(() => (0,promises_.setTimeout)(FLUSH_TIMEOUT_MS))]);
+    const endsBySignal = !isDeferred && CANCEL_SIGNALS.includes(signal.reason);
+    return endsBySignal ? exitBySignal(signal.reason) : process.exit();
 }
 function watchInterruptions() {
-    const immediate = new AbortController();
-    let deferred;
-    const interruptions = {
-        first: (0,external_node_events_.once)(immediate.signal, 'abort').then(() => undefined),
-        defer() {
-            deferred ??= new AbortController();
-            return deferred.signal;
-        },
-    };
-    const interrupt = () => (deferred ?? immediate).abort();
-    const cancel = (signal) => {
-        if (!deferred)
-            interruptions.signal ??= signal;
-        interrupt();
-    };
-    process.on('SIGINT', cancel).on('SIGTERM', cancel);
+    const controller = new AbortController();
+    const crashes = [];
+    for (const name of CANCEL_SIGNALS)
+        process.on(name, () => controller.abort(name));
     process.on('uncaughtException', (error) => {
-        interruptions.crash ??= { error };
-        interrupt();
+        crashes.push(error);
+        controller.abort();
     });
-    return interruptions;
+    return { signal: controller.signal, crashes };
 }
 function exitBySignal(signal) {
     process.removeAllListeners(signal);
