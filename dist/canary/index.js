@@ -27577,18 +27577,11 @@ class Publisher {
                 this.log.writeTo(process.stderr, `Warning: ${warning}`);
         }
     }
-    publish(result, log = this.#invocation.isJson ? undefined : this.log) {
-        const { report, outputs = {}, successOutput, toJson = () => toJsonDocument(report) } = result;
-        const summary = (0,job_summary/* renderSummary */.B)(report, new Date());
-        for (const [name, value] of Object.entries(outputs))
-            this.setOutput(name, value);
-        if (log)
-            this.#writeLog(report, log);
-        if (this.#invocation.isJson)
-            process.stdout.write(`${toJson()}\n`);
-        if (successOutput)
-            this.setOutput(successOutput, true);
-        this.#writeSummary(summary);
+    publish(result) {
+        this.#publish(result, () => {
+            if (!this.#invocation.isJson)
+                this.#writeLog(result.report, this.log);
+        });
     }
     publishError(error) {
         this.log.setStatusLine('');
@@ -27596,11 +27589,24 @@ class Publisher {
         const isExpected = error instanceof model/* InputError */.dz || error instanceof model/* OutputError */.u7;
         if (error instanceof Error && !isExpected)
             log.writeVerbatim(`${error.stack}`);
-        this.publish({ report: (0,run_errors/* describeError */.Uc)(error, this.#invocation) }, log);
+        const report = (0,run_errors/* describeError */.Uc)(error, this.#invocation);
+        this.#publish({ report }, () => this.#writeLog(report, log));
     }
     async flush() {
         for (const stream of [process.stdout, process.stderr])
             await new Promise((resolve) => stream.write('', resolve));
+    }
+    #publish(result, writeLog) {
+        const { report, outputs = {}, successOutput, toJson = () => toJsonDocument(report) } = result;
+        const summary = (0,job_summary/* renderSummary */.B)(report, new Date());
+        for (const [name, value] of Object.entries(outputs))
+            this.setOutput(name, value);
+        writeLog();
+        if (this.#invocation.isJson)
+            process.stdout.write(`${toJson()}\n`);
+        if (successOutput)
+            this.setOutput(successOutput, true);
+        this.#writeSummary(summary);
     }
     #writeSummary(summary) {
         const file = process.env.GITHUB_STEP_SUMMARY;

@@ -1240,18 +1240,11 @@ class Publisher {
                 this.log.writeTo(process.stderr, `Warning: ${warning}`);
         }
     }
-    publish(result, log = this.#invocation.isJson ? undefined : this.log) {
-        const { report, outputs = {}, successOutput, toJson = () => (0,json/* toJsonDocument */.d)(report) } = result;
-        const summary = renderSummary(report, new Date());
-        for (const [name, value] of Object.entries(outputs))
-            this.setOutput(name, value);
-        if (log)
-            this.#writeLog(report, log);
-        if (this.#invocation.isJson)
-            process.stdout.write(`${toJson()}\n`);
-        if (successOutput)
-            this.setOutput(successOutput, true);
-        this.#writeSummary(summary);
+    publish(result) {
+        this.#publish(result, () => {
+            if (!this.#invocation.isJson)
+                this.#writeLog(result.report, this.log);
+        });
     }
     publishError(error) {
         this.log.setStatusLine('');
@@ -1259,11 +1252,24 @@ class Publisher {
         const isExpected = error instanceof model/* InputError */.dz || error instanceof model/* OutputError */.u7;
         if (error instanceof Error && !isExpected)
             log.writeVerbatim(`${error.stack}`);
-        this.publish({ report: (0,run_errors/* describeError */.Uc)(error, this.#invocation) }, log);
+        const report = (0,run_errors/* describeError */.Uc)(error, this.#invocation);
+        this.#publish({ report }, () => this.#writeLog(report, log));
     }
     async flush() {
         for (const stream of [process.stdout, process.stderr])
             await new Promise((resolve) => stream.write('', resolve));
+    }
+    #publish(result, writeLog) {
+        const { report, outputs = {}, successOutput, toJson = () => (0,json/* toJsonDocument */.d)(report) } = result;
+        const summary = renderSummary(report, new Date());
+        for (const [name, value] of Object.entries(outputs))
+            this.setOutput(name, value);
+        writeLog();
+        if (this.#invocation.isJson)
+            process.stdout.write(`${toJson()}\n`);
+        if (successOutput)
+            this.setOutput(successOutput, true);
+        this.#writeSummary(summary);
     }
     #writeSummary(summary) {
         const file = process.env.GITHUB_STEP_SUMMARY;

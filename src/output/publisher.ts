@@ -71,18 +71,12 @@ export class Publisher {
     }
   }
 
-  /**
-   * Writes a result everywhere, except that `--json` replaces the log. If this throws, neither the
-   * summary nor an output claims a pass.
-   */
-  publish(result: Result, log = this.#invocation.isJson ? undefined : this.log): void {
-    const { report, outputs = {}, successOutput, toJson = () => toJsonDocument(report) } = result
-    const summary = renderSummary(report, new Date())
-    for (const [name, value] of Object.entries(outputs)) this.setOutput(name, value)
-    if (log) this.#writeLog(report, log)
-    if (this.#invocation.isJson) process.stdout.write(`${toJson()}\n`)
-    if (successOutput) this.setOutput(successOutput, true)
-    this.#writeSummary(summary)
+  /** Writes a result everywhere. If this throws, neither the summary nor an output claims a pass. */
+  publish(result: Result): void {
+    this.#publish(result, () => {
+      // With `--json`, the document replaces the log.
+      if (!this.#invocation.isJson) this.#writeLog(result.report, this.log)
+    })
   }
 
   /** Publishes an error that ended the run, and the stack trace of a crash. The CLI uses stderr. */
@@ -91,13 +85,24 @@ export class Publisher {
     const log = this.#invocation.isCli ? new Log(process.stderr) : this.log
     const isExpected = error instanceof InputError || error instanceof OutputError
     if (error instanceof Error && !isExpected) log.writeVerbatim(`${error.stack}`)
-    this.publish({ report: describeError(error, this.#invocation) }, log)
+    const report = describeError(error, this.#invocation)
+    this.#publish({ report }, () => this.#writeLog(report, log))
   }
 
   /** Resolves once the output has left the process. Exiting earlier would cut a pipe at 64 KiB. */
   async flush(): Promise<void> {
     for (const stream of [process.stdout, process.stderr])
       await new Promise((resolve) => stream.write('', resolve))
+  }
+
+  #publish(result: Result, writeLog: () => void): void {
+    const { report, outputs = {}, successOutput, toJson = () => toJsonDocument(report) } = result
+    const summary = renderSummary(report, new Date())
+    for (const [name, value] of Object.entries(outputs)) this.setOutput(name, value)
+    writeLog()
+    if (this.#invocation.isJson) process.stdout.write(`${toJson()}\n`)
+    if (successOutput) this.setOutput(successOutput, true)
+    this.#writeSummary(summary)
   }
 
   /** Never throws, because the log has the same result. */
