@@ -1074,7 +1074,7 @@ function renderSummary(report, date) {
         advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
         (0,text_markdown/* toNumberedList */.SO)(advice),
         closing,
-        isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.rows)),
+        isLong && collapse('Full table', renderTable(table.rows)),
         timeline && renderTimeline(timeline),
         `<sub>${[time, ...footer, `htfifo-gate ${model/* VERSION */.xv}`].join(' · ')}</sub>`,
     ];
@@ -1648,6 +1648,7 @@ const reportsNotReady = ({ health, earlierNotReady }) => (0,_failure_kinds_js__W
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   U9: () => (/* binding */ isLoopback),
 /* harmony export */   X5: () => (/* binding */ endpointOf),
+/* harmony export */   cG: () => (/* binding */ findDistinct),
 /* harmony export */   w4: () => (/* binding */ hostOf)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
@@ -1656,6 +1657,15 @@ const hostOf = ({ resolvedAddress, url }) => resolvedAddress ?? url.hostname;
 const endpointOf = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) || node.url.port === ''
     ? node.url.href
     : `${hostOf(node)}:${node.url.port}`;
+function findDistinct(entries) {
+    const nodes = new Map();
+    for (const entry of entries) {
+        const other = nodes.get(endpointOf(entry));
+        if (!other || ((0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(other) && !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(entry)))
+            nodes.set(endpointOf(entry), entry);
+    }
+    return [...nodes.values()];
+}
 const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAddress);
 
 
@@ -1669,11 +1679,13 @@ const isLoopback = ({ resolvedAddress = '' }) => /^(127\.|::1$)/.test(resolvedAd
 /* harmony export */   J: () => (/* binding */ checkLimits)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _members_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(9432);
+/* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
+/* harmony import */ var _members_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9432);
+
 
 
 function planNextWave(probed, inputs) {
-    const cluster = (0,_members_js__WEBPACK_IMPORTED_MODULE_1__/* .mergeMembers */ .q)(probed);
+    const cluster = (0,_members_js__WEBPACK_IMPORTED_MODULE_2__/* .mergeMembers */ .q)(probed);
     const hosts = findUnprobedHosts(probed, cluster);
     if (exceedsNodeLimit(probed, cluster, hosts))
         return [];
@@ -1685,7 +1697,7 @@ function planNextWave(probed, inputs) {
 }
 function checkLimits(probed, required, cluster) {
     const hosts = findUnprobedHosts(probed, cluster);
-    if (required.length > _model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm || exceedsNodeLimit(probed, cluster, hosts))
+    if ((0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .findDistinct */ .cG)(required).length > _model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm || exceedsNodeLimit(probed, cluster, hosts))
         return { code: 'too-many-nodes' };
     const members = cluster.members.filter(({ host }) => hosts.has(host));
     return members.length > 0 ? { code: 'discovery-incomplete', members } : undefined;
@@ -1771,6 +1783,8 @@ function addTo(sets, key, value) {
 /* harmony export */   ue: () => (/* binding */ hasMajority)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
+
 
 const PRECEDENCE = {
     missing: 0,
@@ -1812,8 +1826,11 @@ const TRANSIENT_CODES = [
     'reset',
     'proxy-upstream-error',
 ];
-const hasMajority = ({ nodes }) => nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) || node.membership.members.length > 0).length >
-    nodes.length / 2;
+function hasMajority(evaluation) {
+    const nodes = (0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .findDistinct */ .cG)(evaluation.nodes);
+    const up = nodes.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node) || node.membership.members.length > 0);
+    return up.length > nodes.length / 2;
+}
 const isThrottled = ({ failure }) => failure?.statusCode === 429;
 const isRejected = (queue) => queue.state === 'unauthorized' || (queue.state === 'unexpected-response' && !isThrottled(queue));
 
@@ -1845,8 +1862,9 @@ var identity = __nccwpck_require__(5446);
 const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout']);
 function createDiagnosis(required, cluster) {
     const { members, hosts } = cluster;
-    const isStandalone = required.length === 1 && members.length < 2;
-    const haveAllRefused = required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused');
+    const nodeCount = (0,identity/* findDistinct */.cG)(required).length;
+    const isStandalone = nodeCount === 1 && members.length < 2;
+    const haveAllRefused = nodeCount > 1 && required.every(({ health }) => health.failure?.code === 'refused');
     const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
     const answered = required.filter((node) => (0,model/* isReady */.i_)(node) || (0,failure_kinds/* kindOf */.I)(node.health.failure) === 'not-ready');
     const workingProxies = new Set(answered.map(({ proxy }) => proxy).filter(Boolean));
@@ -1929,7 +1947,7 @@ function findHostsClaimedByOthers(probed, cluster) {
 
 
 function checkCoverage(required, cluster, discovery, mode) {
-    const nodes = [...new Map(required.map((node) => [(0,identity/* endpointOf */.X5)(node), node])).values()];
+    const nodes = (0,identity/* findDistinct */.cG)(required);
     if (discovery === 'members') {
         const members = findUnmatchedMembers(nodes, cluster);
         if (members.length > 0)
@@ -1937,7 +1955,7 @@ function checkCoverage(required, cluster, discovery, mode) {
     }
     if (discovery === 'count-only' && nodes.length < cluster.hostsById.size)
         return { code: 'unprobed-members', members: cluster.members };
-    const isLoneAddress = nodes.length === 1 && nodes.every((node) => (0,model/* isReady */.i_)(node) && !(0,identity/* isLoopback */.U9)(node));
+    const isLoneAddress = nodes.length === 1 && required.some((node) => (0,model/* isReady */.i_)(node) && !(0,identity/* isLoopback */.U9)(node));
     if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
         return { code: 'single-node' };
     return undefined;
@@ -4488,11 +4506,11 @@ const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAG
 function writeHeadline(verdict, capability) {
     if (verdict.outcome !== 'passed-with-warning')
         return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`;
-    const outages = (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeStates */ .k_)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(verdict.nodes), 2);
+    const outages = (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeStates */ .k_)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)((0,_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .findDistinct */ .cG)(verdict.nodes)), 2);
     return `Passed with a warning: ${outages}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`;
 }
 function summarize(verdict, capability) {
-    const nodes = findDistinct(verdict.nodes);
+    const nodes = (0,_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .findDistinct */ .cG)(verdict.nodes);
     const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``;
     const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(group[0]).count(group.length));
     const problem = describeMembershipProblem(verdict);
@@ -4513,13 +4531,10 @@ function describeMembershipProblem({ nodes, clusterFailure }) {
     return clusterFailure && _cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem();
 }
 function countReady(verdict) {
-    const nodes = findDistinct(verdict.nodes);
+    const nodes = (0,_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .findDistinct */ .cG)(verdict.nodes);
     const readyCount = nodes.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_).length;
     const noun = `${verdict.discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`;
     return `${readyCount} of ${nodes.length} ${noun} ${readyCount === 0 ? 'confirmed ready' : 'ready'}`;
-}
-function findDistinct(nodes) {
-    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(nodes, _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointOf */ .X5).values()].map((entries) => entries.find((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node)) ?? entries[0]);
 }
 const groupByStatus = (nodes) => [
     ...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(nodes), (node) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(node).label).values(),
@@ -5175,7 +5190,7 @@ function describeScope({ outcome, nodes, discovery }, context) {
     }
     if (outcome === 'failed')
         return '';
-    const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(identity/* isLoopback */.U9);
+    const mayBeTunnel = discovery === 'unavailable' && (0,identity/* findDistinct */.cG)(nodes).length === 1 && nodes.every(identity/* isLoopback */.U9);
     if (mayBeTunnel)
         return 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.';
     return context.isCli

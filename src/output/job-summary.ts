@@ -25,7 +25,7 @@ export function renderSummary(report: Report, date: Date): string {
     advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
     toNumberedList(advice),
     closing,
-    isLong && collapse(`All ${table.rows.length} nodes`, renderTable(table.rows)),
+    isLong && collapse('Full table', renderTable(table.rows)),
     timeline && renderTimeline(timeline),
     `<sub>${[time, ...footer, `htfifo-gate ${VERSION}`].join(' · ')}</sub>`,
   ]

@@ -1,6 +1,6 @@
 import { kindOf } from '../failure-kinds.ts'
 import { type Failure, isBehindReverseProxy, isReady, type Observation } from '../model.ts'
-import { hostOf, isLoopback } from './identity.ts'
+import { findDistinct, hostOf, isLoopback } from './identity.ts'
 import type { ClusterMembers } from './membership/members.ts'
 
 const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout'])
@@ -11,9 +11,10 @@ export function createDiagnosis(
   cluster: ClusterMembers,
 ): (node: Observation, failure: Failure) => Failure {
   const { members, hosts } = cluster
-  const isStandalone = required.length === 1 && members.length < 2
+  const nodeCount = findDistinct(required).length
+  const isStandalone = nodeCount === 1 && members.length < 2
   const haveAllRefused =
-    required.length > 1 && required.every(({ health }) => health.failure?.code === 'refused')
+    nodeCount > 1 && required.every(({ health }) => health.failure?.code === 'refused')
   const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has(hostOf(node)))
   const answered = required.filter(
     (node) => isReady(node) || kindOf(node.health.failure) === 'not-ready',

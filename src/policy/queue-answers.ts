@@ -1,5 +1,6 @@
 import type { NodeFailureCode } from '../failure-kinds.ts'
 import { type Evaluation, isReady, type Queue, type QueueState } from '../model.ts'
+import { findDistinct } from './identity.ts'
 
 /** Lower wins. Nodes of one cluster agree, but `peers` may mix two, so `missing` outranks `partitioned`. */
 const PRECEDENCE: Record<QueueState, number> = {
@@ -66,9 +67,11 @@ const TRANSIENT_CODES: NodeFailureCode[] = [
 ]
 
 /** Whether more than half of the nodes are up, which an election needs. */
-export const hasMajority = ({ nodes }: Evaluation): boolean =>
-  nodes.filter((node) => isReady(node) || node.membership.members.length > 0).length >
-  nodes.length / 2
+export function hasMajority(evaluation: Evaluation): boolean {
+  const nodes = findDistinct(evaluation.nodes)
+  const up = nodes.filter((node) => isReady(node) || node.membership.members.length > 0)
+  return up.length > nodes.length / 2
+}
 
 /** Whether a proxy rate-limited the lookup, which says nothing about its configuration. */
 export const isThrottled = ({ failure }: Queue): boolean => failure?.statusCode === 429

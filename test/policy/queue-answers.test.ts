@@ -64,3 +64,10 @@ test('a node whose Raft port still answers counts toward the quorum', () => {
   const nodes = [listed('kv1'), listed('kv2', { ...DOWN, members: membersAt('kv1', 'kv2') })]
   expect(retry([[NO_LEADER]], nodes)).toEqual(['q0'])
 })
+
+test('an alias of the node that is down does not cost the majority', () => {
+  const names = ['kv3', 'alias'].map((name) =>
+    listed(name, { ...DOWN, resolvedAddress: '10.0.0.3' }),
+  )
+  expect(retry([[NO_LEADER]], [listed('kv1'), listed('kv2'), ...names])).toEqual(['q0'])
+})

@@ -79,9 +79,13 @@ test.each([
   })
 })
 
-test('two names for a lone node still fail', () => {
-  expect(check([at('kv2'), at('kv3')])).toMatchObject({
+test.each([
+  ['ready', {}],
+  ['down', DOWN],
+])('a lone node still fails the membership check if its second name is %s', (_, changes) => {
+  expect(check([at('kv2'), at('kv3', changes)])).toMatchObject({
     outcome: 'failed',
+    clusterFailure: { code: 'single-node' },
     warnings: { length: 1 },
   })
 })

@@ -7,7 +7,7 @@ import {
   type ProbeResult,
   type RaftMode,
 } from '../../model.ts'
-import { endpointOf, hostOf, isLoopback } from '../identity.ts'
+import { findDistinct, hostOf, isLoopback } from '../identity.ts'
 import type { ClusterMembers } from './members.ts'
 
 /** Returns a failure if anything indicates that the cluster has nodes other than the required ones. */
@@ -17,7 +17,7 @@ export function checkCoverage(
   discovery: DiscoveryStatus,
   mode: RaftMode,
 ): Failure<ClusterFailureCode> | undefined {
-  const nodes = [...new Map(required.map((node) => [endpointOf(node), node])).values()]
+  const nodes = findDistinct(required)
 
   if (discovery === 'members') {
     const members = findUnmatchedMembers(nodes, cluster)
@@ -28,7 +28,7 @@ export function checkCoverage(
 
   // A lone address may be a load balancer. On the loopback, it is usually an image under test.
   const isLoneAddress =
-    nodes.length === 1 && nodes.every((node) => isReady(node) && !isLoopback(node))
+    nodes.length === 1 && required.some((node) => isReady(node) && !isLoopback(node))
   if (discovery === 'unavailable' && mode === 'best-effort' && isLoneAddress)
     return { code: 'single-node' }
   return undefined

@@ -7,6 +7,7 @@ import {
   MAX_NODES,
   type Observation,
 } from '../../model.ts'
+import { findDistinct } from '../identity.ts'
 import { type ClusterMembers, mergeMembers } from './members.ts'
 
 /** Returns the next wave to probe: one node for each member host that has not been probed yet. */
@@ -29,7 +30,7 @@ export function checkLimits(
   cluster: ClusterMembers,
 ): Failure<ClusterFailureCode> | undefined {
   const hosts = findUnprobedHosts(probed, cluster)
-  if (required.length > MAX_NODES || exceedsNodeLimit(probed, cluster, hosts))
+  if (findDistinct(required).length > MAX_NODES || exceedsNodeLimit(probed, cluster, hosts))
     return { code: 'too-many-nodes' }
   const members = cluster.members.filter(({ host }) => hosts.has(host))
   return members.length > 0 ? { code: 'discovery-incomplete', members } : undefined

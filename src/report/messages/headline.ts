@@ -1,5 +1,5 @@
 import { isReady, type RequiredNode, type Verdict } from '../../model.ts'
-import { endpointOf } from '../../policy/identity.ts'
+import { findDistinct } from '../../policy/identity.ts'
 import { sortFailing } from '../advice-order.ts'
 import { groupBy } from '../group-by.ts'
 import { CLUSTER_MESSAGES } from './cluster-failures.ts'
@@ -10,7 +10,7 @@ export function writeHeadline(verdict: Verdict, capability: string): string {
   if (verdict.outcome !== 'passed-with-warning')
     return `${verdict.outcome === 'passed' ? 'Passed' : 'Failed'}: ${summarize(verdict, capability)}`
 
-  const outages = describeStates(sortFailing(verdict.nodes), 2)
+  const outages = describeStates(sortFailing(findDistinct(verdict.nodes)), 2)
   return `Passed with a warning: ${outages}, but ${verdict.queues.length === 1 ? 'the queue already exists' : 'the queues already exist'} (${countReady(verdict)})`
 }
 
@@ -44,13 +44,6 @@ function countReady(verdict: Verdict): string {
   const noun = `${verdict.discovery === 'members' ? '' : 'listed '}node${nodes.length === 1 ? '' : 's'}`
   // A node that could not be reached may well be ready, so don't claim that none is.
   return `${readyCount} of ${nodes.length} ${noun} ${readyCount === 0 ? 'confirmed ready' : 'ready'}`
-}
-
-/** Keeps one entry for each node that has several names. A failing entry always wins. */
-function findDistinct(nodes: RequiredNode[]): RequiredNode[] {
-  return [...groupBy(nodes, endpointOf).values()].map(
-    (entries) => entries.find((node) => !isReady(node)) ?? entries[0],
-  )
 }
 
 const groupByStatus = (nodes: RequiredNode[]) => [

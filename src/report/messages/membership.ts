@@ -1,6 +1,6 @@
 import { kindOf } from '../../failure-kinds.ts'
 import type { Context, Evaluation, Verdict } from '../../model.ts'
-import { endpointOf, hostOf, isLoopback } from '../../policy/identity.ts'
+import { endpointOf, findDistinct, hostOf, isLoopback } from '../../policy/identity.ts'
 import { groupBy } from '../group-by.ts'
 import { upperFirst } from '../text/english.ts'
 import { input, runbook } from '../text/inputs-and-links.ts'
@@ -19,7 +19,8 @@ export function describeScope({ outcome, nodes, discovery }: Verdict, context: C
       : ''
   }
   if (outcome === 'failed') return ''
-  const mayBeTunnel = discovery === 'unavailable' && nodes.length === 1 && nodes.every(isLoopback)
+  const mayBeTunnel =
+    discovery === 'unavailable' && findDistinct(nodes).length === 1 && nodes.every(isLoopback)
   if (mayBeTunnel)
     return 'Only the listed node was checked, so if this is an SSH tunnel, open one to each node and list them all.'
   return context.isCli
