@@ -69,20 +69,22 @@ async function confirmQueues(
   inputs: Inputs,
   network: Network,
 ): Promise<Queue[]> {
-  const endsAt = performance.now() + ELECTION_GRACE_MS
   let queues = inputs.queues.map(toUnchecked)
 
   // Each node is retried on its own, so that one that hangs doesn't use up the others' time.
   async function query(node: ClusterNode): Promise<void> {
+    let endsAt: number | undefined
     for (let names = inputs.queues; names.length > 0; ) {
       const answers = await lookUpQueues(node, names, inputs, network)
       queues = mergeAnswers([...queues, ...answers])
 
-      const findNext = () =>
-        performance.now() < endsAt ? findRetryable(queues, answers, evaluation) : []
+      // Only a failure leads to a second round, so the window starts at the node's first one.
+      endsAt ??= performance.now() + ELECTION_GRACE_MS
+      const findNext = () => findRetryable(queues, answers, evaluation)
       const hasProgressed = answers.some(({ state }) => state === 'partitioned')
       if (!hasProgressed && findNext().length > 0) await sleep(LOOKUP_INTERVAL_MS)
-      names = findNext() // Another node may have answered during the pause.
+      // Another node may have answered during the pause.
+      names = performance.now() < endsAt ? findNext() : []
     }
   }
   await Promise.all(evaluation.nodes.filter(isReady).map(query))

@@ -30130,17 +30130,18 @@ class QueueCheck {
     }
 }
 async function confirmQueues(evaluation, inputs, network) {
-    const endsAt = performance.now() + ELECTION_GRACE_MS;
     let queues = inputs.queues.map(toUnchecked);
     async function query(node) {
+        let endsAt;
         for (let names = inputs.queues; names.length > 0;) {
             const answers = await lookUpQueues(node, names, inputs, network);
             queues = (0,queue_answers/* mergeAnswers */.O$)([...queues, ...answers]);
-            const findNext = () => performance.now() < endsAt ? (0,queue_answers/* findRetryable */.S2)(queues, answers, evaluation) : [];
+            endsAt ??= performance.now() + ELECTION_GRACE_MS;
+            const findNext = () => (0,queue_answers/* findRetryable */.S2)(queues, answers, evaluation);
             const hasProgressed = answers.some(({ state }) => state === 'partitioned');
             if (!hasProgressed && findNext().length > 0)
                 await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
-            names = findNext();
+            names = performance.now() < endsAt ? findNext() : [];
         }
     }
     await Promise.all(evaluation.nodes.filter(model/* isReady */.i_).map(query));

@@ -56,17 +56,23 @@ test('during a leader election, only the unanswered queues are retried, even wit
   expect(confirmedLookups).toBe(2)
 })
 
-test('retrying ends after a few seconds', async ({ onTestFinished }) => {
-  const cluster = await startLookupCluster(ONE_DOWN, { host })
-  // Each lookup takes 1.5 s on this clock.
-  const clock = vi
-    .spyOn(performance, 'now')
-    .mockImplementation(() => 1_500 * cluster.lookups.length)
-  onTestFinished(() => clock.mockRestore())
-  cluster.intercept = () => NO_LEADER
-  expect(await release(cluster, 'orders.fifo')).toEqual(['failed', 'unavailable'])
-  expect(cluster.lookups.length).toBeOneOf([4, 5])
-})
+test.for([
+  [1_500, 5],
+  [60_000, 2],
+])(
+  'if each lookup fails after %i ms, a node gets %i: retries end 5 s after its first failure',
+  async ([lookupMs, count], { onTestFinished }) => {
+    const cluster = await startLookupCluster(ONE_DOWN, { host })
+    const lookups = () => cluster.lookups.filter(({ node }) => node === 'n1').length
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => lookupMs * lookups())
+    onTestFinished(() => clock.mockRestore())
+    cluster.intercept = (node) => (node === 'n1' ? NO_LEADER : [404, 'no route'])
+    expect([await release(cluster, 'orders.fifo'), lookups()]).toEqual([
+      ['failed', 'unexpected-response'],
+      count,
+    ])
+  },
+)
 
 test('without a quorum, nothing is retried', async () => {
   const cluster = await startLookupCluster(['ready', 'down', 'down'], { host })
