@@ -8,7 +8,7 @@ import {
   type Verdict,
 } from './model.ts'
 import { findQueuesAtRisk, findRetryable, mergeAnswers } from './policy/queue-answers.ts'
-import { hasOnlyOutages } from './policy/verdict.ts'
+import { isExcusable } from './policy/verdict.ts'
 import { withDeadline } from './probe/deadline.ts'
 import type { Network } from './probe/http.ts'
 import { lookUpQueues } from './probe/queue-lookup.ts'
@@ -30,21 +30,21 @@ export class QueueCheck {
 
   /** Returns fresh answers if the verdict depends on them, and otherwise none. */
   async confirm(evaluation: Evaluation): Promise<Queue[]> {
-    if (!hasOnlyOutages(evaluation)) return []
+    if (!isExcusable(evaluation)) return []
     this.#latest = await confirmQueues(evaluation, this.#inputs, this.#network)
     return this.#latest
   }
 
   /** Adds fresh answers to the final verdict, for the report. */
   async show(verdict: Verdict): Promise<Verdict> {
-    if (!hasOnlyOutages(verdict)) await this.#preview(verdict, this.#inputs.timeoutMs)
+    if (!isExcusable(verdict)) await this.#preview(verdict, this.#inputs.timeoutMs)
     return this.#addLatest(verdict)
   }
 
   /** Adds the latest answers to an interim verdict. Looks them up only if there are none yet. */
   async showWhileWaiting(verdict: Verdict, leftMs: number): Promise<Verdict> {
     const hasAnswers = this.#latest.some(({ state }) => state !== 'not-queried')
-    if (!hasOnlyOutages(verdict) && !hasAnswers)
+    if (!isExcusable(verdict) && !hasAnswers)
       await this.#preview(verdict, Math.min(this.#inputs.timeoutMs, leftMs))
     return this.#addLatest(verdict)
   }

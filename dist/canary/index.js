@@ -28170,6 +28170,7 @@ __nccwpck_require__.d(__webpack_exports__, {
   LD: () => (/* binding */ decide),
   _3: () => (/* binding */ evaluate),
   H_: () => (/* binding */ hasOnlyOutages),
+  ZM: () => (/* binding */ isExcusable),
   J0: () => (/* binding */ isWorthRetrying)
 });
 
@@ -28391,7 +28392,7 @@ const outrank = (health, membership) => health && membership ? { ...membership, 
 function decide(evaluation, queues = []) {
     if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
         return { ...evaluation, outcome: 'passed', queues };
-    if (hasOnlyOutages(evaluation) && areAllPartitioned(queues))
+    if (isExcusable(evaluation) && areAllPartitioned(queues))
         return { ...evaluation, outcome: 'passed-with-warning', queues };
     return { ...evaluation, outcome: 'failed', queues };
 }
@@ -28399,6 +28400,7 @@ function hasOnlyOutages(evaluation) {
     const kinds = failureKinds(evaluation);
     return kinds.length > 0 && kinds.every((kind) => kind === 'outage');
 }
+const isExcusable = (evaluation) => hasOnlyOutages(evaluation) && !evaluation.separateNodes;
 const isWorthRetrying = (verdict) => verdict.outcome === 'failed' && !failureKinds(verdict).includes('limit');
 const failureKinds = ({ nodes, clusterFailure }) => [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => (0,failure_kinds/* kindOf */.I)(one) ?? []);
 const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state }) => state === 'partitioned');
@@ -30103,19 +30105,19 @@ class QueueCheck {
         this.#network = network;
     }
     async confirm(evaluation) {
-        if (!(0,policy_verdict/* hasOnlyOutages */.H_)(evaluation))
+        if (!(0,policy_verdict/* isExcusable */.ZM)(evaluation))
             return [];
         this.#latest = await confirmQueues(evaluation, this.#inputs, this.#network);
         return this.#latest;
     }
     async show(verdict) {
-        if (!(0,policy_verdict/* hasOnlyOutages */.H_)(verdict))
+        if (!(0,policy_verdict/* isExcusable */.ZM)(verdict))
             await this.#preview(verdict, this.#inputs.timeoutMs);
         return this.#addLatest(verdict);
     }
     async showWhileWaiting(verdict, leftMs) {
         const hasAnswers = this.#latest.some(({ state }) => state !== 'not-queried');
-        if (!(0,policy_verdict/* hasOnlyOutages */.H_)(verdict) && !hasAnswers)
+        if (!(0,policy_verdict/* isExcusable */.ZM)(verdict) && !hasAnswers)
             await this.#preview(verdict, Math.min(this.#inputs.timeoutMs, leftMs));
         return this.#addLatest(verdict);
     }
@@ -31121,9 +31123,13 @@ function warnAboutQueues(verdict, context) {
     ];
 }
 function explainQueues(verdict, context) {
-    if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyOutages */ .H_)(verdict))
+    if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyOutages */ .H_)(verdict) || verdict.queues.length === 0)
         return [];
     const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'queues');
+    if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .isExcusable */ .ZM)(verdict))
+        return [
+            `**${option} can't excuse the outage, because ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'peers')} spans separate clusters.** A queue that exists in one may be missing from the other. Check each cluster separately.`,
+        ];
     const rule = `The gate tolerates a node that is down only if everything in ${option} already exists as a partitioned queue.`;
     return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
         const names = (0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameQueues */ .OV)(queues);

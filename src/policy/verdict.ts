@@ -41,7 +41,7 @@ const outrank = (health?: Failure, membership?: Failure): Failure | undefined =>
 export function decide(evaluation: Evaluation, queues: Queue[] = []): Verdict {
   if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
     return { ...evaluation, outcome: 'passed', queues }
-  if (hasOnlyOutages(evaluation) && areAllPartitioned(queues))
+  if (isExcusable(evaluation) && areAllPartitioned(queues))
     return { ...evaluation, outcome: 'passed-with-warning', queues }
   return { ...evaluation, outcome: 'failed', queues }
 }
@@ -51,6 +51,10 @@ export function hasOnlyOutages(evaluation: Evaluation): boolean {
   const kinds = failureKinds(evaluation)
   return kinds.length > 0 && kinds.every((kind) => kind === 'outage')
 }
+
+/** Whether `queues` could excuse the failures. A queue in one cluster says nothing about another. */
+export const isExcusable = (evaluation: Evaluation): boolean =>
+  hasOnlyOutages(evaluation) && !evaluation.separateNodes
 
 /** Whether polling again could turn a failed verdict into a pass. */
 export const isWorthRetrying = (verdict: Verdict): boolean =>

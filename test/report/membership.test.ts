@@ -111,3 +111,14 @@ test('only a pass says that only the listed nodes were checked', () => {
   expect(check([listed('kv1'), listed('kv2')]).notes).toEqual([expect.stringMatching(/^Only/)])
   expect(check([listed('kv1'), listed('kv2', DOWN)]).notes).toEqual([])
 })
+
+test('`queues` excuses no outage if the list spans separate clusters, and the advice says why', () => {
+  const [, nodes] = SEPARATE[1]
+  const queues = [{ name: 'orders.fifo', state: 'partitioned' }]
+  const verdict = verdictOf(nodes.with(3, listed('kv4', DOWN)), { queues })
+  expect([verdict.outcome, ...describeVerdict(verdict, contextOf()).advice]).toEqual([
+    'failed',
+    expect.stringContaining('is down'),
+    expect.stringMatching(/`queues` can't excuse.*separate clusters/),
+  ])
+})

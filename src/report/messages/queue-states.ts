@@ -1,6 +1,6 @@
 import { type Context, isDefinite, type Queue, type QueueState, type Verdict } from '../../model.ts'
 import { hasOldNode, isRejected } from '../../policy/queue-answers.ts'
-import { hasOnlyOutages } from '../../policy/verdict.ts'
+import { hasOnlyOutages, isExcusable } from '../../policy/verdict.ts'
 import { groupBy } from '../group-by.ts'
 import { lowerFirst } from '../text/english.ts'
 import { input } from '../text/inputs-and-links.ts'
@@ -57,8 +57,13 @@ export function warnAboutQueues(verdict: Verdict, context: Context): string[] {
 
 /** Explains why `queues` did not let the gate pass despite an outage, in one item per reason. */
 export function explainQueues(verdict: Verdict, context: Context): string[] {
-  if (!hasOnlyOutages(verdict)) return []
+  if (!hasOnlyOutages(verdict) || verdict.queues.length === 0) return []
   const option = input(context, 'queues')
+  if (!isExcusable(verdict))
+    return [
+      `**${option} can't excuse the outage, because ${input(context, 'peers')} spans separate clusters.** A queue that exists in one may be missing from the other. Check each cluster separately.`,
+    ]
+
   const rule = `The gate tolerates a node that is down only if everything in ${option} already exists as a partitioned queue.`
   return [...groupBy(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
     const names = nameQueues(queues)
