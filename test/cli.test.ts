@@ -110,6 +110,20 @@ test.concurrent('--help covers every input, and like --version writes no step ou
 })
 
 test.concurrent.for([
+  ['-h', 0],
+  ['kv01 --help', 0],
+  ['-h kv01', 2],
+  ['--peers kv01 -h', 2],
+])('`htfifo-gate %s` exits %i', async ([args, exitCode], { expect }) => {
+  const result = await run(args)
+  expect(result).toMatchObject(
+    exitCode === 0
+      ? { exitCode, stdout: expect.stringMatching(/^Usage:/) }
+      : { exitCode, stdout: '', stderr: expect.stringContaining('-h prints the help') },
+  )
+})
+
+test.concurrent.for([
   ['20.18.0', 2],
   ['20.18.1', 0],
   ['21.7.3', 2],

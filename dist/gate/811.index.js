@@ -78,11 +78,17 @@ function defineCommand() {
         .version(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .VERSION */ .xv, '--version', 'print the version')
         .helpOption('-h, --help', 'print this help')
         .addHelpText('after', EPILOG)
-        .configureOutput({ outputError: () => undefined })
         .exitOverride();
 }
 const collect = (value, previous = []) => [...previous, value];
 function parse(command, argv) {
+    let helpOrVersion = '';
+    command.configureOutput({
+        outputError: () => undefined,
+        writeOut(text) {
+            helpOrVersion += text;
+        },
+    });
     try {
         command.parse(argv, { from: 'user' });
         return undefined;
@@ -90,13 +96,22 @@ function parse(command, argv) {
     catch (error) {
         if (!(error instanceof commander__WEBPACK_IMPORTED_MODULE_0__/* .CommanderError */ .b7))
             throw error;
-        if (error.exitCode === 0)
+        if (isHostOption(command))
+            return '-h prints the help, and takes no node. List the nodes without it, as in: htfifo-gate kv01 kv02 kv03';
+        if (error.exitCode === 0) {
+            process.stdout.write(helpOrVersion);
             process.exit(0);
+        }
         return error.message
             .replace(/^error: /, '')
             .replace(/=.*'/s, "'")
             .replaceAll('\n', ' ');
     }
+}
+function isHostOption(command) {
+    const { args } = command;
+    const hasNode = args.some((word) => !word.startsWith('-')) || 'peers' in command.opts();
+    return hasNode && args.includes('-h') && !args.includes('--help');
 }
 function createReader(command, argv) {
     const optionValues = (name) => command.getOptionValue(new commander__WEBPACK_IMPORTED_MODULE_0__/* .Option */ .c$(`--${name}`).attributeName()) ?? [];

@@ -69,7 +69,6 @@ function defineCommand(): Command {
     .version(VERSION, '--version', 'print the version')
     .helpOption('-h, --help', 'print this help')
     .addHelpText('after', EPILOG)
-    .configureOutput({ outputError: () => undefined })
     .exitOverride()
 }
 
@@ -77,18 +76,37 @@ const collect = (value: string, previous: string[] = []): string[] => [...previo
 
 /** Returns the usage error, if there is one. */
 function parse(command: Command, argv: string[]): string | undefined {
+  let helpOrVersion = ''
+  command.configureOutput({
+    outputError: () => undefined,
+    writeOut(text) {
+      helpOrVersion += text
+    },
+  })
   try {
     command.parse(argv, { from: 'user' })
     return undefined
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error
-    if (error.exitCode === 0) process.exit(0)
+    if (isHostOption(command))
+      return '-h prints the help, and takes no node. List the nodes without it, as in: htfifo-gate kv01 kv02 kv03'
+    if (error.exitCode === 0) {
+      process.stdout.write(helpOrVersion)
+      process.exit(0)
+    }
     // The value of a misspelled --option=value may be a secret.
     return error.message
       .replace(/^error: /, '')
       .replace(/=.*'/s, "'")
       .replaceAll('\n', ' ')
   }
+}
+
+/** In `psql` and `redis-cli`, `-h kv01` names the host. Exiting 0 there would look like a pass. */
+function isHostOption(command: Command): boolean {
+  const { args } = command
+  const hasNode = args.some((word) => !word.startsWith('-')) || 'peers' in command.opts()
+  return hasNode && args.includes('-h') && !args.includes('--help')
 }
 
 function createReader(command: Command, argv: string[]): InputReader {
