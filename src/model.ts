@@ -1,4 +1,9 @@
-import type { ClusterFailureCode, FailureCode, NodeFailureCode } from './failure-kinds.ts'
+import {
+  type ClusterFailureCode,
+  type FailureCode,
+  kindOf,
+  type NodeFailureCode,
+} from './failure-kinds.ts'
 
 /** The version in `package.json`. A test keeps the two in sync. */
 export const VERSION = '1.0.0'
@@ -17,6 +22,9 @@ export const MAX_BODY_BYTES = 1_024
 
 /** Fits `MAX_NODES` members whose ID and host both have the maximum length of a DNS name. */
 export const MAX_MEMBER_LIST_BYTES = 2 ** 20
+
+/** The capability without which a node loses messages in partitioned queues. */
+export const HTFIFO = 'htfifo'
 
 /** The port on which elastickv serves SQS by convention. */
 export const USUAL_SQS_PORT = '9324'
@@ -157,12 +165,16 @@ export interface ProbeResult extends ClusterNode {
 /** A node is ready when it advertises the capability. */
 export const isReady = ({ health }: ProbeResult): boolean => health.status === 'advertises'
 
+/** Whether elastickv itself answered the health probe, ready or not. */
+export const hasAnswered = (node: ProbeResult): boolean =>
+  isReady(node) || kindOf(node.health.failure) === 'not-ready'
+
 /** A probe result, plus what earlier polls of this run learned about the node. */
 export interface Observation extends ProbeResult {
   /** The last member list it reported, in this poll or an earlier one. */
   latestMembers: Member[]
-  /** Set if it reported not ready in an earlier poll and has not been ready since. */
-  earlierNotReady: Failure | undefined
+  /** The last health response from elastickv itself, in this poll or an earlier one. */
+  lastAnswer: Health | undefined
 }
 
 /** A node that must be ready for the gate to pass. */

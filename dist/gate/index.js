@@ -881,7 +881,7 @@ const DEFAULTS = {
     wait: '0s',
     region: 'us-east-1',
     'default-port': model/* USUAL_SQS_PORT */.Ls,
-    capability: 'htfifo',
+    capability: model/* HTFIFO */.Jz,
 };
 function readInputs(reader) {
     const inputs = {
@@ -1375,6 +1375,7 @@ function exitBySignal(signal) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Jz: () => (/* binding */ HTFIFO),
 /* harmony export */   Ls: () => (/* binding */ USUAL_SQS_PORT),
 /* harmony export */   M: () => (/* binding */ MAX_QUEUES),
 /* harmony export */   M0: () => (/* binding */ formatAddress),
@@ -1387,14 +1388,18 @@ function exitBySignal(signal) {
 /* harmony export */   jI: () => (/* binding */ isBehindReverseProxy),
 /* harmony export */   nm: () => (/* binding */ MAX_NODES),
 /* harmony export */   u7: () => (/* binding */ OutputError),
+/* harmony export */   uG: () => (/* binding */ hasAnswered),
 /* harmony export */   xv: () => (/* binding */ VERSION)
 /* harmony export */ });
+/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
+
 const VERSION = '1.0.0';
 const MAX_NODES = 1_000;
 const MAX_QUEUES = 1_000;
 const MAX_WAVES = 3;
 const MAX_BODY_BYTES = 1_024;
 const MAX_MEMBER_LIST_BYTES = 2 ** 20;
+const HTFIFO = 'htfifo';
 const USUAL_SQS_PORT = '9324';
 const isBehindReverseProxy = ({ url }) => url.protocol === 'https:' || url.pathname !== '/';
 const formatAddress = (url) => (url.host + url.pathname).replace(/\/$/, '');
@@ -1408,6 +1413,7 @@ class InputError extends Error {
 class OutputError extends Error {
 }
 const isReady = ({ health }) => health.status === 'advertises';
+const hasAnswered = (node) => isReady(node) || (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(node.health.failure) === 'not-ready';
 const isDefinite = ({ state }) => state === 'partitioned' || state === 'not-partitioned' || state === 'missing';
 
 
@@ -1605,39 +1611,35 @@ const toGateResult = (report, inputs, verdict) => ({
 /* harmony export */   Vo: () => (/* binding */ NO_HISTORY),
 /* harmony export */   kY: () => (/* binding */ remember)
 /* harmony export */ });
-/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(182);
-/* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5446);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
 
 
-
-const NO_HISTORY = { memberLists: new Map(), notReady: new Map() };
-function recall({ memberLists, notReady }, result) {
-    const { members } = result.membership;
-    const candidates = (0,_model_js__WEBPACK_IMPORTED_MODULE_1__/* .isReady */ .i_)(result) ? [] : keysOf(result).map((key) => notReady.get(key));
+const NO_HISTORY = { memberLists: new Map(), answers: new Map() };
+function recall({ memberLists, answers }, result) {
+    const { url, health, membership } = result;
+    const candidates = (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .hasAnswered */ .uG)(result)
+        ? [health]
+        : keysOf(result).flatMap((key) => answers.get(key) ?? []);
     return {
         ...result,
-        latestMembers: members.length > 0 ? members : (memberLists.get(result.url.href) ?? []),
-        earlierNotReady: candidates.find(Boolean),
+        latestMembers: membership.members.length > 0 ? membership.members : (memberLists.get(url.href) ?? []),
+        lastAnswer: candidates.find(({ failure }) => failure) ?? candidates[0],
     };
 }
 function remember(history, probed, required) {
     const memberLists = new Map(history.memberLists);
     for (const { url, latestMembers } of probed)
         memberLists.set(url.href, latestMembers);
-    const notReady = new Map(history.notReady);
-    for (const key of probed.filter(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .isReady */ .i_).flatMap(keysOf))
-        notReady.delete(key);
-    for (const node of required) {
-        const { failure } = node.health;
-        if (failure && (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'not-ready')
-            for (const key of keysOf(node))
-                notReady.set(key, failure);
-    }
-    return { memberLists, notReady };
+    const notReady = required.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .hasAnswered */ .uG)(node) && !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node));
+    const answers = new Map(history.answers);
+    for (const node of [...probed.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_), ...notReady])
+        for (const key of keysOf(node))
+            answers.set(key, node.health);
+    return { memberLists, answers };
 }
-const keysOf = (node) => [node.url.href, (0,_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .endpointOf */ .X5)(node)];
-const reportsNotReady = ({ health, earlierNotReady }) => (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(health.failure) === 'not-ready' || earlierNotReady !== undefined;
+const keysOf = (node) => [node.url.href, (0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointOf */ .X5)(node)];
+const reportsNotReady = ({ lastAnswer }) => lastAnswer?.failure !== undefined;
 
 
 /***/ }),
@@ -1807,7 +1809,7 @@ function mergeAnswers(answers) {
 }
 const rankOf = (answer) => PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state];
 const findQueuesAtRisk = (answers, evaluation) => hasOldNode(evaluation) ? answers.filter(({ state }) => state === 'partitioned') : [];
-const hasOldNode = ({ nodes }) => nodes.some(({ health, earlierNotReady }) => [health.failure?.code, earlierNotReady?.code].includes('too-old'));
+const hasOldNode = ({ nodes }) => nodes.some(({ lastAnswer }) => lastAnswer?.failure?.code === 'too-old');
 function findRetryable(queues, answers, evaluation) {
     const isSettled = queues.some(({ state }) => FINAL_STATES.includes(state));
     if (isSettled || !hasMajority(evaluation))
@@ -1854,9 +1856,12 @@ __nccwpck_require__.d(__webpack_exports__, {
 var failure_kinds = __nccwpck_require__(9139);
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/policy/history.ts
+var policy_history = __nccwpck_require__(2266);
 // EXTERNAL MODULE: ./src/policy/identity.ts
 var identity = __nccwpck_require__(5446);
 ;// CONCATENATED MODULE: ./src/policy/diagnosis.ts
+
 
 
 
@@ -1867,8 +1872,10 @@ function createDiagnosis(required, cluster) {
     const isStandalone = nodeCount === 1 && members.length < 2;
     const haveAllRefused = nodeCount > 1 && required.every(({ health }) => health.failure?.code === 'refused');
     const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
-    const answered = required.filter((node) => (0,model/* isReady */.i_)(node) || (0,failure_kinds/* kindOf */.I)(node.health.failure) === 'not-ready');
-    const workingProxies = new Set(answered.map(({ proxy }) => proxy).filter(Boolean));
+    const workingProxies = new Set(required
+        .filter(model/* hasAnswered */.uG)
+        .map(({ proxy }) => proxy)
+        .filter(Boolean));
     const isNotAMember = (node) => isAnyPeerAMember &&
         node.resolvedAddress !== undefined &&
         !(0,model/* isBehindReverseProxy */.jI)(node) &&
@@ -1894,7 +1901,7 @@ function createDiagnosis(required, cluster) {
     };
     return (node, failure) => {
         const refined = refine(node, failure);
-        const wasNotReady = node.earlierNotReady && (0,failure_kinds/* kindOf */.I)(refined) === 'outage';
+        const wasNotReady = (0,policy_history/* reportsNotReady */.IT)(node) && (0,failure_kinds/* kindOf */.I)(refined) === 'outage';
         return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined;
     };
 }
@@ -1980,8 +1987,6 @@ function findUnmatchedMembers(nodes, { members, hostsById }) {
 
 // EXTERNAL MODULE: ./src/policy/membership/discovery.ts
 var membership_discovery = __nccwpck_require__(3385);
-// EXTERNAL MODULE: ./src/policy/history.ts
-var policy_history = __nccwpck_require__(2266);
 ;// CONCATENATED MODULE: ./src/policy/membership/discovery-status.ts
 
 
@@ -4514,7 +4519,7 @@ function writeHeadline(verdict, capability) {
 }
 function summarize(verdict, capability) {
     const nodes = (0,_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .findDistinct */ .cG)(verdict.nodes);
-    const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``;
+    const purpose = capability === _model_js__WEBPACK_IMPORTED_MODULE_0__/* .HTFIFO */ .Jz ? 'partitioned FIFO queues' : `\`${capability}\``;
     const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(group[0]).count(group.length));
     const problem = describeMembershipProblem(verdict);
     if (problem && counts.length === 0)
@@ -4633,11 +4638,11 @@ const DESCRIPTIONS = {
         ({ raftPort, cause }) => `No member list from Raft port ${raftPort}: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_3__/* .lowerFirst */ .oZ)(cause)}`,
     ],
 };
-function statusOf({ failure, earlierNotReady }) {
+function statusOf({ failure, lastAnswer }) {
     if (!failure)
         return _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.ready;
-    if (failure.code === 'down-after-not-ready' && earlierNotReady)
-        return (0,_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .nowDown */ .Z)(DESCRIPTIONS[earlierNotReady.code][0]);
+    if (failure.code === 'down-after-not-ready' && lastAnswer?.failure)
+        return (0,_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .nowDown */ .Z)(DESCRIPTIONS[lastAnswer.failure.code][0]);
     return DESCRIPTIONS[failure.code][0];
 }
 const detailOf = (node) => node.failure ? describeFailure(node.failure, node) : '';

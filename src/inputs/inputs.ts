@@ -1,4 +1,4 @@
-import { type Credentials, type Inputs, USUAL_SQS_PORT } from '../model.ts'
+import { type Credentials, HTFIFO, type Inputs, USUAL_SQS_PORT } from '../model.ts'
 import { parseDuration, parseTimeout } from './duration.ts'
 import { parsePeers } from './peers.ts'
 import { DEFAULT_RAFT, parsePort, parseRaftPorts } from './ports.ts'
@@ -11,7 +11,7 @@ export const DEFAULTS = {
   wait: '0s',
   region: 'us-east-1',
   'default-port': USUAL_SQS_PORT,
-  capability: 'htfifo',
+  capability: HTFIFO,
 }
 
 /** Reads the gate's inputs. Throws one `InputError` for all that are invalid. */

@@ -1,5 +1,6 @@
 import { kindOf } from '../failure-kinds.ts'
-import { type Failure, isBehindReverseProxy, isReady, type Observation } from '../model.ts'
+import { type Failure, hasAnswered, isBehindReverseProxy, type Observation } from '../model.ts'
+import { reportsNotReady } from './history.ts'
 import { findDistinct, hostOf, isLoopback } from './identity.ts'
 import type { ClusterMembers } from './membership/members.ts'
 
@@ -16,10 +17,12 @@ export function createDiagnosis(
   const haveAllRefused =
     nodeCount > 1 && required.every(({ health }) => health.failure?.code === 'refused')
   const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has(hostOf(node)))
-  const answered = required.filter(
-    (node) => isReady(node) || kindOf(node.health.failure) === 'not-ready',
+  const workingProxies = new Set(
+    required
+      .filter(hasAnswered)
+      .map(({ proxy }) => proxy)
+      .filter(Boolean),
   )
-  const workingProxies = new Set(answered.map(({ proxy }) => proxy).filter(Boolean))
 
   // A reverse proxy or an unresolved name could still lead to a member.
   const isNotAMember = (node: Observation) =>
@@ -49,7 +52,7 @@ export function createDiagnosis(
   return (node, failure) => {
     const refined = refine(node, failure)
     // A node that was too old a moment ago may restart with the same binary.
-    const wasNotReady = node.earlierNotReady && kindOf(refined) === 'outage'
+    const wasNotReady = reportsNotReady(node) && kindOf(refined) === 'outage'
     return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined
   }
 }

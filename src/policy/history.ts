@@ -1,26 +1,35 @@
-import { kindOf } from '../failure-kinds.ts'
-import { type Failure, isReady, type Member, type Observation, type ProbeResult } from '../model.ts'
+import {
+  type Health,
+  hasAnswered,
+  isReady,
+  type Member,
+  type Observation,
+  type ProbeResult,
+} from '../model.ts'
 import { endpointOf } from './identity.ts'
 
 /** What a run remembers between polls, so that a node stays required after it stops responding. */
 export interface History {
   /** Each node's latest member list, by URL. It counts only in polls that probe that node. */
   memberLists: ReadonlyMap<string, Member[]>
-  /** Required nodes that reported not ready and have not been ready since, by `keysOf`. */
-  notReady: ReadonlyMap<string, Failure>
+  /** Each node's last health response from elastickv itself, by `keysOf`. */
+  answers: ReadonlyMap<string, Health>
 }
 
 /** The history before the first poll. */
-export const NO_HISTORY: History = { memberLists: new Map(), notReady: new Map() }
+export const NO_HISTORY: History = { memberLists: new Map(), answers: new Map() }
 
 /** Adds to a probe result what earlier polls learned about the node. */
-export function recall({ memberLists, notReady }: History, result: ProbeResult): Observation {
-  const { members } = result.membership
-  const candidates = isReady(result) ? [] : keysOf(result).map((key) => notReady.get(key))
+export function recall({ memberLists, answers }: History, result: ProbeResult): Observation {
+  const { url, health, membership } = result
+  const candidates = hasAnswered(result)
+    ? [health]
+    : keysOf(result).flatMap((key) => answers.get(key) ?? [])
   return {
     ...result,
-    latestMembers: members.length > 0 ? members : (memberLists.get(result.url.href) ?? []),
-    earlierNotReady: candidates.find(Boolean),
+    latestMembers:
+      membership.members.length > 0 ? membership.members : (memberLists.get(url.href) ?? []),
+    lastAnswer: candidates.find(({ failure }) => failure) ?? candidates[0],
   }
 }
 
@@ -33,19 +42,17 @@ export function remember(
   const memberLists = new Map(history.memberLists)
   for (const { url, latestMembers } of probed) memberLists.set(url.href, latestMembers)
 
-  const notReady = new Map(history.notReady)
-  for (const key of probed.filter(isReady).flatMap(keysOf)) notReady.delete(key)
-  for (const node of required) {
-    const { failure } = node.health
-    if (failure && kindOf(failure) === 'not-ready')
-      for (const key of keysOf(node)) notReady.set(key, failure)
-  }
-  return { memberLists, notReady }
+  // If two names of one node disagree, the one that isn't ready is written last.
+  const notReady = required.filter((node) => hasAnswered(node) && !isReady(node))
+  const answers = new Map(history.answers)
+  for (const node of [...probed.filter(isReady), ...notReady])
+    for (const key of keysOf(node)) answers.set(key, node.health)
+  return { memberLists, answers }
 }
 
 /** Between polls, a name can move to another address, and an address can get another name. */
 const keysOf = (node: ProbeResult): string[] => [node.url.href, endpointOf(node)]
 
 /** A node that reported not ready is presumed to stay so until it is seen ready. */
-export const reportsNotReady = ({ health, earlierNotReady }: Observation): boolean =>
-  kindOf(health.failure) === 'not-ready' || earlierNotReady !== undefined
+export const reportsNotReady = ({ lastAnswer }: Observation): boolean =>
+  lastAnswer?.failure !== undefined

@@ -37,9 +37,7 @@ export const findQueuesAtRisk = (answers: Queue[], evaluation: Evaluation): Queu
 
 /** Whether a node is too old, or was when it was last seen. The gate then always fails. */
 export const hasOldNode = ({ nodes }: Evaluation): boolean =>
-  nodes.some(({ health, earlierNotReady }) =>
-    [health.failure?.code, earlierNotReady?.code].includes('too-old'),
-  )
+  nodes.some(({ lastAnswer }) => lastAnswer?.failure?.code === 'too-old')
 
 /** Returns the unconfirmed queues that a node failed on transiently, unless a retry can't help. */
 export function findRetryable(queues: Queue[], answers: Queue[], evaluation: Evaluation): string[] {

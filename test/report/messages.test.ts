@@ -45,7 +45,7 @@ const DETAILS = {
 const nodeWith = (address, code) => ({
   ...listed(address),
   failure: { code, ...DETAILS[code] },
-  earlierNotReady: OLD.health.failure,
+  ...(code === 'down-after-not-ready' && { lastAnswer: OLD.health }),
 })
 
 const adviceOn = (changes, context = contextOf()) =>

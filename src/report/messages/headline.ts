@@ -1,4 +1,4 @@
-import { isReady, type RequiredNode, type Verdict } from '../../model.ts'
+import { HTFIFO, isReady, type RequiredNode, type Verdict } from '../../model.ts'
 import { findDistinct } from '../../policy/identity.ts'
 import { sortFailing } from '../advice-order.ts'
 import { groupBy } from '../group-by.ts'
@@ -17,7 +17,7 @@ export function writeHeadline(verdict: Verdict, capability: string): string {
 /** Sums up a poll, such as "1 of 3 nodes ready for partitioned FIFO queues (1 down, 1 too old)". */
 export function summarize(verdict: Verdict, capability: string): string {
   const nodes = findDistinct(verdict.nodes)
-  const purpose = capability === 'htfifo' ? 'partitioned FIFO queues' : `\`${capability}\``
+  const purpose = capability === HTFIFO ? 'partitioned FIFO queues' : `\`${capability}\``
   const counts = groupByStatus(nodes.filter((node) => !isReady(node))).map((group) =>
     statusOf(group[0]).count(group.length),
   )

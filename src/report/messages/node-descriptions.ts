@@ -104,10 +104,10 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
 }
 
 /** A node's state, as the headline, the table and the log name it. */
-export function statusOf({ failure, earlierNotReady }: RequiredNode): Status {
+export function statusOf({ failure, lastAnswer }: RequiredNode): Status {
   if (!failure) return STATUS.ready
-  if (failure.code === 'down-after-not-ready' && earlierNotReady)
-    return nowDown(DESCRIPTIONS[earlierNotReady.code][0])
+  if (failure.code === 'down-after-not-ready' && lastAnswer?.failure)
+    return nowDown(DESCRIPTIONS[lastAnswer.failure.code][0])
   return DESCRIPTIONS[failure.code][0]
 }
 
