@@ -7,7 +7,8 @@ import {
   type Queue,
   type Verdict,
 } from './model.ts'
-import { findQueuesAtRisk, findRetryable, mergeAnswers } from './policy/queue-answers.ts'
+import { findRetryable, mergeAnswers } from './policy/queue-answers.ts'
+import { addQueueStates, NO_LOOKUPS, recordLookup } from './policy/queue-history.ts'
 import { isExcusable } from './policy/verdict.ts'
 import { withDeadline } from './probe/deadline.ts'
 import type { Network } from './probe/http.ts'
@@ -21,7 +22,7 @@ const LOOKUP_INTERVAL_MS = 250
 export class QueueCheck {
   readonly #inputs: Inputs
   readonly #network: Network
-  #latest: Queue[] = []
+  #history = NO_LOOKUPS
 
   constructor(inputs: Inputs, network: Network) {
     this.#inputs = inputs
@@ -31,56 +32,55 @@ export class QueueCheck {
   /** Returns fresh answers if the verdict depends on them, and otherwise none. */
   async confirm(evaluation: Evaluation): Promise<Queue[]> {
     if (!isExcusable(evaluation)) return []
-    this.#latest = await confirmQueues(evaluation, this.#inputs, this.#network)
-    return this.#latest
+    this.#record(await lookUpWithRetries(evaluation, this.#inputs, this.#network))
+    return this.#history.latest
   }
 
   /** Adds fresh answers to the final verdict, for the report. */
   async show(verdict: Verdict): Promise<Verdict> {
     if (!isExcusable(verdict)) await this.#preview(verdict, this.#inputs.timeoutMs)
-    return this.#addLatest(verdict)
+    return addQueueStates(verdict, this.#history)
   }
 
   /** Adds the latest answers to an interim verdict. Looks them up only if there are none yet. */
   async showWhileWaiting(verdict: Verdict, leftMs: number): Promise<Verdict> {
-    const hasAnswers = this.#latest.some(({ state }) => state !== 'not-queried')
+    const hasAnswers = this.#history.latest.some(({ state }) => state !== 'not-queried')
     if (!isExcusable(verdict) && !hasAnswers)
       await this.#preview(verdict, Math.min(this.#inputs.timeoutMs, leftMs))
-    return this.#addLatest(verdict)
+    return addQueueStates(verdict, this.#history)
   }
 
   async #preview(evaluation: Evaluation, timeoutMs: number): Promise<void> {
-    const inputs = { ...this.#inputs, timeoutMs }
-    this.#latest = await previewQueues(evaluation, this.#latest, inputs, this.#network)
+    this.#record(await lookUpOnce(evaluation, { ...this.#inputs, timeoutMs }, this.#network))
   }
 
-  #addLatest(verdict: Verdict): Verdict {
-    return verdict.outcome === 'passed-with-warning'
-      ? verdict
-      : { ...verdict, queues: this.#latest }
+  #record(answers: Queue[]): void {
+    this.#history = recordLookup(this.#history, this.#inputs.queues, answers)
   }
 }
 
 // Every ready node is queried, because without `--raftSqsMap` only the leader answers.
 
-/** Looks up `queues` when the verdict depends on them, and retries through a leader election. */
-async function confirmQueues(
+/** Looks up `queues`, and retries through a leader election. Returns every answer. */
+async function lookUpWithRetries(
   evaluation: Evaluation,
   inputs: Inputs,
   network: Network,
 ): Promise<Queue[]> {
-  let queues = inputs.queues.map(toUnchecked)
+  const rounds: Queue[][] = []
+  let merged: Queue[] = []
 
   // Each node is retried on its own, so that one that hangs doesn't use up the others' time.
   async function query(node: ClusterNode): Promise<void> {
     let endsAt: number | undefined
     for (let names = inputs.queues; names.length > 0; ) {
       const answers = await lookUpQueues(node, names, inputs, network)
-      queues = mergeAnswers([...queues, ...answers])
+      rounds.push(answers)
+      merged = mergeAnswers([...merged, ...answers])
 
       // Only a failure leads to a second round, so the window starts at the node's first one.
       endsAt ??= performance.now() + ELECTION_GRACE_MS
-      const findNext = () => findRetryable(queues, answers, evaluation)
+      const findNext = () => findRetryable(merged, answers, evaluation)
       const hasProgressed = answers.some(({ state }) => state === 'partitioned')
       if (!hasProgressed && findNext().length > 0) await sleep(LOOKUP_INTERVAL_MS)
       // Another node may have answered during the pause.
@@ -88,16 +88,12 @@ async function confirmQueues(
     }
   }
   await Promise.all(evaluation.nodes.filter(isReady).map(query))
-  return queues
+  return rounds.flat()
 }
 
-/**
- * Looks up `queues` only to show them: once, and within one `timeout` in total. A queue that an
- * earlier lookup found at risk stays so.
- */
-async function previewQueues(
+/** Looks up `queues` within one `timeout` in total. Returns every answer. */
+async function lookUpOnce(
   evaluation: Evaluation,
-  earlier: Queue[],
   inputs: Inputs,
   network: Network,
 ): Promise<Queue[]> {
@@ -105,10 +101,5 @@ async function previewQueues(
   const answers = await withDeadline(inputs.timeoutMs, (deadline) =>
     Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))),
   )
-  const atRisk = findQueuesAtRisk([...answers.flat(), ...earlier], evaluation)
-  return mergeAnswers([...inputs.queues.map(toUnchecked), ...answers.flat()]).map(
-    (queue) => atRisk.find(({ name }) => name === queue.name) ?? queue,
-  )
+  return answers.flat()
 }
-
-const toUnchecked = (name: string): Queue => ({ name, state: 'not-queried' })

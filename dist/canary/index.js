@@ -26773,7 +26773,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7625);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9009);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7343);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
 /* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7484);
@@ -26974,11 +26974,14 @@ var names = __nccwpck_require__(8472);
 var numbers = __nccwpck_require__(7450);
 // EXTERNAL MODULE: ./src/report/messages/lookup-remediations.ts
 var lookup_remediations = __nccwpck_require__(7072);
+// EXTERNAL MODULE: ./src/report/messages/message-loss.ts
+var message_loss = __nccwpck_require__(1382);
 // EXTERNAL MODULE: ./src/report/messages/node-remediations.ts
 var node_remediations = __nccwpck_require__(7462);
 // EXTERNAL MODULE: ./src/report/text/inputs-and-links.ts
 var inputs_and_links = __nccwpck_require__(1335);
 ;// CONCATENATED MODULE: ./src/canary/failure-messages.ts
+
 
 
 
@@ -27012,7 +27015,7 @@ const REMEDIATIONS = {
     'leader-not-mapped': (context) => `This node can't forward SQS calls to the leader, so your own clients may fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or has no entry for the leader. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
     'peer-not-ready': (context) => `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${queueCreationRunbook(context)}`,
     'queue-not-mapped': (context) => `Check whether \`--sqsFifoPartitionMap\` has an entry for ${(0,markdown/* code */.aY)(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
-    'too-old': (context) => `The leader is too old, even though it advertises the capability. ${(0,node_remediations/* adviseUpgrade */.pt)(context)}`,
+    'too-old': (context) => `The leader is too old, even though it advertises the capability. ${(0,message_loss/* adviseUpgrade */.p)(context)}`,
     unauthorized: ({ inputs }) => inputs.credentials
         ? `elastickv rejected the credentials. Compare \`access-key-id\` and \`secret-access-key\` with its \`--sqsCredentialsFile\`. ${lookup_remediations/* PRESERVE_HEADERS */.Qf}`
         : 'Credentials are required. Store a key from the `--sqsCredentialsFile` of the nodes in two secrets, and pass them as `access-key-id` and `secret-access-key`.',
@@ -28096,16 +28099,36 @@ function addTo(sets, key, value) {
 
 /***/ }),
 
+/***/ 4273:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   C_: () => (/* binding */ mayHaveSplit),
+/* harmony export */   Ou: () => (/* binding */ findQueuesAtRisk),
+/* harmony export */   Ub: () => (/* binding */ findOldNodes)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+
+const findOldNodes = ({ outcome, nodes }) => outcome === 'failed'
+    ? nodes.filter(({ lastAnswer }) => lastAnswer && !lastAnswer.capabilities.includes(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .HTFIFO */ .Jz))
+    : [];
+const findQueuesAtRisk = (verdict) => findOldNodes(verdict).length > 0
+    ? verdict.queues.filter(({ state }) => state === 'partitioned')
+    : [];
+const mayHaveSplit = ({ nodes, separateNodes }) => separateNodes !== undefined ||
+    nodes.some(({ failure }) => failure?.code === 'membership-mismatch');
+
+
+/***/ }),
+
 /***/ 5867:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   B5: () => (/* binding */ isThrottled),
 /* harmony export */   O$: () => (/* binding */ mergeAnswers),
-/* harmony export */   Ou: () => (/* binding */ findQueuesAtRisk),
 /* harmony export */   S2: () => (/* binding */ findRetryable),
 /* harmony export */   TK: () => (/* binding */ isRejected),
-/* harmony export */   iK: () => (/* binding */ hasOldNode),
 /* harmony export */   ue: () => (/* binding */ hasMajority)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
@@ -28132,8 +28155,6 @@ function mergeAnswers(answers) {
     return [...best.values()];
 }
 const rankOf = (answer) => PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state];
-const findQueuesAtRisk = (answers, evaluation) => hasOldNode(evaluation) ? answers.filter(({ state }) => state === 'partitioned') : [];
-const hasOldNode = ({ nodes }) => nodes.some(({ lastAnswer }) => lastAnswer?.failure?.code === 'too-old');
 function findRetryable(queues, answers, evaluation) {
     const isSettled = queues.some(({ state }) => FINAL_STATES.includes(state));
     if (isSettled || !hasMajority(evaluation))
@@ -28413,7 +28434,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 9009:
+/***/ 7343:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -28470,12 +28491,8 @@ function parseHealth({ response, failure }, capability) {
     if (response.statusCode !== 200)
         return failed('http-error', classifyStatus(response));
     const body = `${response.body}`.trim();
-    const lacksCapability = {
-        code: capability === 'htfifo' ? 'too-old' : 'missing-capability',
-        capability,
-    };
     if (body === 'ok')
-        return failed('legacy', lacksCapability);
+        return failed('legacy', { code: 'too-old', capability });
     const isOversized = response.body.length > model/* MAX_BODY_BYTES */.YK;
     const { capabilities, status = 'ok' } = (0,http/* parseJsonFields */.Xy)(response.body);
     if (isOversized || !isStringArray(capabilities))
@@ -28484,8 +28501,10 @@ function parseHealth({ response, failure }, capability) {
         const body = typeof status === 'string' ? status : JSON.stringify(status);
         return failed('unhealthy', { code: 'unhealthy', body }, capabilities);
     }
-    if (!capabilities.includes(capability))
-        return failed('missing-capability', lacksCapability, capabilities);
+    if (!capabilities.includes(capability)) {
+        const code = capabilities.includes(model/* HTFIFO */.Jz) ? 'missing-capability' : 'too-old';
+        return failed('missing-capability', { code, capability }, capabilities);
+    }
     return { status: 'advertises', capabilities };
 }
 const isStringArray = (value) => Array.isArray(value) && value.every((item) => typeof item === 'string');
@@ -30007,6 +30026,28 @@ function probeNode(node, inputs, network) {
 
 // EXTERNAL MODULE: ./src/policy/queue-answers.ts
 var queue_answers = __nccwpck_require__(5867);
+// EXTERNAL MODULE: ./src/policy/message-loss.ts
+var message_loss = __nccwpck_require__(4273);
+;// CONCATENATED MODULE: ./src/policy/queue-history.ts
+
+
+const NO_LOOKUPS = { latest: [], partitioned: [] };
+function recordLookup(history, names, answers) {
+    const unchecked = names.map((name) => ({ name, state: 'not-queried' }));
+    const partitioned = answers.filter(({ state }) => state === 'partitioned');
+    return {
+        latest: (0,queue_answers/* mergeAnswers */.O$)([...unchecked, ...answers]),
+        partitioned: (0,queue_answers/* mergeAnswers */.O$)([...history.partitioned, ...partitioned]),
+    };
+}
+function addQueueStates(verdict, { latest, partitioned }) {
+    if (verdict.outcome === 'passed-with-warning')
+        return verdict;
+    const atRisk = (0,message_loss/* findOldNodes */.Ub)(verdict).length > 0 ? partitioned : [];
+    const queues = latest.map((queue) => atRisk.find(({ name }) => name === queue.name) ?? queue);
+    return { ...verdict, queues };
+}
+
 // EXTERNAL MODULE: ./node_modules/aws4/aws4.js
 var aws4 = __nccwpck_require__(8832);
 var aws4_default = /*#__PURE__*/__nccwpck_require__.n(aws4);
@@ -30099,12 +30140,13 @@ function parseLookup({ response, failure }) {
 
 
 
+
 const ELECTION_GRACE_MS = 5_000;
 const LOOKUP_INTERVAL_MS = 250;
 class QueueCheck {
     #inputs;
     #network;
-    #latest = [];
+    #history = NO_LOOKUPS;
     constructor(inputs, network) {
         this.#inputs = inputs;
         this.#network = network;
@@ -30112,39 +30154,38 @@ class QueueCheck {
     async confirm(evaluation) {
         if (!(0,policy_verdict/* isExcusable */.ZM)(evaluation))
             return [];
-        this.#latest = await confirmQueues(evaluation, this.#inputs, this.#network);
-        return this.#latest;
+        this.#record(await lookUpWithRetries(evaluation, this.#inputs, this.#network));
+        return this.#history.latest;
     }
     async show(verdict) {
         if (!(0,policy_verdict/* isExcusable */.ZM)(verdict))
             await this.#preview(verdict, this.#inputs.timeoutMs);
-        return this.#addLatest(verdict);
+        return addQueueStates(verdict, this.#history);
     }
     async showWhileWaiting(verdict, leftMs) {
-        const hasAnswers = this.#latest.some(({ state }) => state !== 'not-queried');
+        const hasAnswers = this.#history.latest.some(({ state }) => state !== 'not-queried');
         if (!(0,policy_verdict/* isExcusable */.ZM)(verdict) && !hasAnswers)
             await this.#preview(verdict, Math.min(this.#inputs.timeoutMs, leftMs));
-        return this.#addLatest(verdict);
+        return addQueueStates(verdict, this.#history);
     }
     async #preview(evaluation, timeoutMs) {
-        const inputs = { ...this.#inputs, timeoutMs };
-        this.#latest = await previewQueues(evaluation, this.#latest, inputs, this.#network);
+        this.#record(await lookUpOnce(evaluation, { ...this.#inputs, timeoutMs }, this.#network));
     }
-    #addLatest(verdict) {
-        return verdict.outcome === 'passed-with-warning'
-            ? verdict
-            : { ...verdict, queues: this.#latest };
+    #record(answers) {
+        this.#history = recordLookup(this.#history, this.#inputs.queues, answers);
     }
 }
-async function confirmQueues(evaluation, inputs, network) {
-    let queues = inputs.queues.map(toUnchecked);
+async function lookUpWithRetries(evaluation, inputs, network) {
+    const rounds = [];
+    let merged = [];
     async function query(node) {
         let endsAt;
         for (let names = inputs.queues; names.length > 0;) {
             const answers = await lookUpQueues(node, names, inputs, network);
-            queues = (0,queue_answers/* mergeAnswers */.O$)([...queues, ...answers]);
+            rounds.push(answers);
+            merged = (0,queue_answers/* mergeAnswers */.O$)([...merged, ...answers]);
             endsAt ??= performance.now() + ELECTION_GRACE_MS;
-            const findNext = () => (0,queue_answers/* findRetryable */.S2)(queues, answers, evaluation);
+            const findNext = () => (0,queue_answers/* findRetryable */.S2)(merged, answers, evaluation);
             const hasProgressed = answers.some(({ state }) => state === 'partitioned');
             if (!hasProgressed && findNext().length > 0)
                 await (0,promises_.setTimeout)(LOOKUP_INTERVAL_MS);
@@ -30152,15 +30193,13 @@ async function confirmQueues(evaluation, inputs, network) {
         }
     }
     await Promise.all(evaluation.nodes.filter(model/* isReady */.i_).map(query));
-    return queues;
+    return rounds.flat();
 }
-async function previewQueues(evaluation, earlier, inputs, network) {
+async function lookUpOnce(evaluation, inputs, network) {
     const nodes = evaluation.nodes.filter(model/* isReady */.i_);
     const answers = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))));
-    const atRisk = (0,queue_answers/* findQueuesAtRisk */.Ou)([...answers.flat(), ...earlier], evaluation);
-    return (0,queue_answers/* mergeAnswers */.O$)([...inputs.queues.map(toUnchecked), ...answers.flat()]).map((queue) => atRisk.find(({ name }) => name === queue.name) ?? queue);
+    return answers.flat();
 }
-const toUnchecked = (name) => ({ name, state: 'not-queried' });
 
 ;// CONCATENATED MODULE: ./src/wait.ts
 
@@ -30463,17 +30502,19 @@ const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 /* harmony export */   T: () => (/* binding */ advise)
 /* harmony export */ });
 /* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
-/* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5867);
+/* harmony import */ var _policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4273);
 /* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4269);
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3767);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(3767);
 /* harmony import */ var _messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4029);
-/* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
-/* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(7462);
-/* harmony import */ var _messages_queue_states_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3791);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(1335);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_11__ = __nccwpck_require__(7450);
+/* harmony import */ var _messages_message_loss_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1382);
+/* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(9879);
+/* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7462);
+/* harmony import */ var _messages_queue_states_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3791);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_11__ = __nccwpck_require__(1335);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_12__ = __nccwpck_require__(7450);
+
 
 
 
@@ -30487,27 +30528,37 @@ const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 
 
 function advise(verdict, context) {
+    const failing = (0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(verdict.nodes);
+    const first = adviseOnNodes(failing.filter(_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .precedesUpgrades */ .T), verdict, context);
+    const later = adviseOnNodes(failing.filter((node) => !(0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .precedesUpgrades */ .T)(node)), verdict, context);
+    const messageLoss = (0,_messages_message_loss_js__WEBPACK_IMPORTED_MODULE_4__/* .warnAboutMessageLoss */ .O)(verdict, context);
+    const isUrgent = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict).length > 0;
     return [
-        ...adviseOnNodes(verdict, context),
+        ...(isUrgent ? [...messageLoss, ...first] : [...first, ...messageLoss]),
+        ...later,
         ...adviseOnCluster(verdict, context),
-        ...(0,_messages_queue_states_js__WEBPACK_IMPORTED_MODULE_6__/* .explainQueues */ .ai)(verdict, context),
+        ...(0,_messages_queue_states_js__WEBPACK_IMPORTED_MODULE_7__/* .explainQueues */ .ai)(verdict, context),
         ...suggestWait(verdict, context),
     ];
 }
-function adviseOnNodes(verdict, context) {
-    const queuesAtRisk = (0,_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict.queues, verdict);
-    const byStep = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)((0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(verdict.nodes), ({ failure }) => failure && _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__/* .REMEDIATIONS */ .bs[failure.code]);
-    return [...byStep].map(([remediation, nodes]) => [
-        `**${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeStates */ .k_)(nodes)}.**`,
-        ...describeObservations(nodes.filter(_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_5__/* .needsDetail */ .t1)),
-        remediation?.(context, nodes, queuesAtRisk),
-    ].join(' '));
+function adviseOnNodes(failing, verdict, context) {
+    const byStep = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_8__/* .groupBy */ .$)(failing, ({ failure }) => failure && _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_6__/* .REMEDIATIONS */ .bs[failure.code]);
+    return [...byStep].flatMap(([remediation, nodes]) => {
+        if (!remediation)
+            return [];
+        const observations = describeObservations(nodes.filter(_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_6__/* .needsDetail */ .t1));
+        return [
+            `**${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .describeStates */ .k_)(nodes)}.**`,
+            ...observations,
+            remediation(context, nodes, verdict),
+        ].join(' ');
+    });
 }
 function describeObservations(nodes) {
-    const groups = [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_7__/* .groupBy */ .$)(nodes, _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .detailOf */ .Rw)];
+    const groups = [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_8__/* .groupBy */ .$)(nodes, _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .detailOf */ .Rw)];
     if (groups.length === 1)
         return groups.map(([detail]) => `${detail}.`);
-    const sentences = groups.map(([detail, group]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_8__/* .nameNodes */ .db)(group)}: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .lowerFirst */ .oZ)(detail)}.`);
+    const sentences = groups.map(([detail, group]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_9__/* .nameNodes */ .db)(group)}: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_10__/* .lowerFirst */ .oZ)(detail)}.`);
     return groups.length > 3 ? [...sentences.slice(0, 3), 'The table has the rest.'] : sentences;
 }
 function adviseOnCluster({ clusterFailure }, context) {
@@ -30515,7 +30566,7 @@ function adviseOnCluster({ clusterFailure }, context) {
         return [];
     const { problem, remediation } = _messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code];
     return [
-        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .upperFirst */ .Zb)(problem())}.** ${(0,_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .describeClusterFailure */ .m)(clusterFailure)}. ${remediation(context)}`,
+        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_10__/* .upperFirst */ .Zb)(problem())}.** ${(0,_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .describeClusterFailure */ .m)(clusterFailure)}. ${remediation(context)}`,
     ];
 }
 function suggestWait({ outcome, nodes }, context) {
@@ -30524,7 +30575,7 @@ function suggestWait({ outcome, nodes }, context) {
     if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
         return [];
     return [
-        `**The gate polled only once.** ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_10__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_10__/* .input */ .hF)(context, 'wait', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_11__/* .formatDuration */ .a3)(timeoutMs))}.`,
+        `**The gate polled only once.** ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_11__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_11__/* .input */ .hF)(context, 'wait', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_12__/* .formatDuration */ .a3)(timeoutMs))}.`,
     ];
 }
 
@@ -30535,6 +30586,7 @@ function suggestWait({ outcome, nodes }, context) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   T: () => (/* binding */ precedesUpgrades),
 /* harmony export */   j: () => (/* binding */ sortFailing)
 /* harmony export */ });
 /* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
@@ -30552,10 +30604,9 @@ const ORDER = [
     'missing-capability',
     'raft-unavailable',
 ];
-function sortFailing(nodes) {
-    const rankOf = ({ failure }) => ORDER.indexOf(failure?.code ?? '');
-    return nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b));
-}
+const rankOf = ({ failure }) => ORDER.indexOf(failure?.code ?? '');
+const sortFailing = (nodes) => nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b));
+const precedesUpgrades = (node) => rankOf(node) < ORDER.indexOf('too-old');
 
 
 /***/ }),
@@ -30812,6 +30863,66 @@ function describeMembership(evaluation) {
 
 /***/ }),
 
+/***/ 1382:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   O: () => (/* binding */ warnAboutMessageLoss),
+/* harmony export */   p: () => (/* binding */ adviseUpgrade)
+/* harmony export */ });
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4273);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(3767);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1335);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
+
+
+
+
+
+
+const MESSAGES_AT_RISK = "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable.";
+function warnAboutMessageLoss(verdict, context) {
+    const nodes = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findOldNodes */ .Ub)(verdict);
+    if (nodes.length === 0)
+        return [];
+    return [`**${describeOldNodes(nodes)}.** ${chooseStep(verdict, nodes, context)}`];
+}
+function chooseStep(verdict, nodes, context) {
+    const link = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-too-old');
+    const atRisk = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict);
+    if (atRisk.length > 0)
+        return `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameQueues */ .OV)(atRisk)} ${atRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${link}`;
+    if ((0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .mayHaveSplit */ .C_)(verdict))
+        return `If the cluster has partitioned queues, ${MESSAGES_AT_RISK} ${link}`;
+    if (nodes.every(({ failure }) => failure?.code === 'too-old-image'))
+        return `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${link}`;
+    return adviseUpgrade(context);
+}
+const adviseUpgrade = (context) => `First check whether the cluster has partitioned queues. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-too-old')}
+- **None:** upgrade one node at a time, only while all others are up.
+- **Any, or unsure:** ${MESSAGES_AT_RISK}`;
+const PREDICATES = {
+    ready: { one: 'lacks `htfifo`', many: 'lack `htfifo`' },
+    old: { one: 'is too old', many: 'are too old' },
+    unreachable: {
+        one: 'was too old when it last answered',
+        many: 'were too old when they last answered',
+    },
+};
+function describeOldNodes(nodes) {
+    const groups = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(nodes, (node) => {
+        if ((0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))
+            return PREDICATES.ready;
+        return (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .hasAnswered */ .uG)(node) ? PREDICATES.old : PREDICATES.unreachable;
+    });
+    return (0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .joinItems */ .Vp)([...groups].map(([{ one, many }, group]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(group)} ${group.length === 1 ? one : many}`));
+}
+
+
+/***/ }),
+
 /***/ 9879:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
@@ -30937,69 +31048,64 @@ function describeStates(nodes, limit) {
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   QD: () => (/* binding */ suggestTimeout),
 /* harmony export */   bs: () => (/* binding */ REMEDIATIONS),
-/* harmony export */   pt: () => (/* binding */ adviseUpgrade),
 /* harmony export */   t1: () => (/* binding */ needsDetail)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1335);
-/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2087);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7450);
+/* harmony import */ var _policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4273);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1335);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2087);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(8472);
+/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7450);
 
 
 
 
 
 
-const MESSAGES_AT_RISK = "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable.";
-const adviseUpgrade = (context) => `First check whether the cluster has partitioned queues. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}
-- **None:** upgrade one node at a time, only while all others are up.
-- **Any, or unsure:** ${MESSAGES_AT_RISK}`;
-const suggestTimeout = (context) => (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'timeout', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
-const peers = (context) => (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers');
-const downRunbook = (context) => (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-down');
+
+const suggestTimeout = (context) => (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'timeout', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(3 * context.inputs.timeoutMs));
+const peers = (context) => (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers');
+const downRunbook = (context) => (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-down');
 const checkProcess = (context) => `Check whether elastickv is running there, and read its log. Don't restart the other nodes. ${downRunbook(context)}`;
 const useScheme = (scheme) => (context, nodes) => {
-    const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .addressWithPort */ .s$)(url)}`);
-    return `In ${peers(context)}, use ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
+    const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .addressWithPort */ .s$)(url)}`);
+    return `In ${peers(context)}, use ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
 };
 const useSqsPort = (context, nodes) => {
     const hasTriedDefault = nodes.some(({ url }) => url.port === _model_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_SQS_PORT */ .Ls);
     return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ` (usually port ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_SQS_PORT */ .Ls})`}.`;
 };
 const checkResponder = (context, nodes) => nodes.some(({ proxy }) => proxy)
-    ? `Another service or ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
+    ? `Another service or ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
     : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`;
 const bypassProxy = (context, nodes) => {
     const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)]);
     const setting = context.isCli
-        ? `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
-        : `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_4__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
-    return `To bypass ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}'s proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
+        ? `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
+        : `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
+    return `To bypass ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}'s proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
 };
 const REMEDIATIONS = {
-    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
-    'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
-    'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
+    'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
-    'all-refused': (context) => `Every node refused the connection, so the port may be wrong. Compare ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
-    'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting. First check its \`--sqsAddress\` flag, which may be missing or have another port. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
+    'all-refused': (context) => `Every node refused the connection, so the port may be wrong. Compare ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
+    'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting. First check its \`--sqsAddress\` flag, which may be missing or have another port. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
     'tunnel-refused': () => 'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
     reset: checkProcess,
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
     'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
-    'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}. ${downRunbook(context)}`,
+    'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}. ${downRunbook(context)}`,
     'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
-    'down-behind-proxy': (context, nodes) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
-    'too-old': (context, _nodes, queuesAtRisk = []) => queuesAtRisk.length > 0
-        ? `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameQueues */ .OV)(queuesAtRisk)} ${queuesAtRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`
-        : adviseUpgrade(context),
-    'too-old-image': (context) => `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-node-is-too-old')}`,
+    'down-behind-proxy': (context) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context)}`,
+    'too-old': undefined,
+    'too-old-image': undefined,
     'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes.`,
-    'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
-    'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)} can resolve.`,
+    'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
+    'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)} can resolve.`,
     'expects-http': (context, nodes) => `${useScheme('http')(context, nodes)} If you expected TLS, use the address of your reverse proxy instead.`,
     'expects-https': useScheme('https'),
     'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
@@ -31012,12 +31118,15 @@ const REMEDIATIONS = {
     'invalid-body': checkResponder,
     'oversized-body': checkResponder,
     'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
-    'missing-capability': (context) => `Check the spelling of ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`,
-    'raft-unavailable': (context) => `Check that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'raft-port')} is the port that the nodes use. Never open it to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context)}: it gives full access to the data. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runbook */ .l7)(context, 'a-raft-port-does-not-answer')}`,
+    'missing-capability': (context, _nodes, verdict) => {
+        const checkSpelling = `Check the spelling of ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'capability')}.`;
+        return (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findOldNodes */ .Ub)(verdict).length > 0 || (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .mayHaveSplit */ .C_)(verdict)
+            ? `${checkSpelling} Don't upgrade yet: resolve the other problems first.`
+            : `${checkSpelling} If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`;
+    },
+    'raft-unavailable': (context) => `Check that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'raft-port')} is the port that the nodes use. Never open it to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}: it gives full access to the data. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-raft-port-does-not-answer')}`,
 };
 const STEP_IGNORES_DETAIL = [
-    'too-old',
-    'too-old-image',
     'down-after-not-ready',
     'refused',
     'all-refused',
@@ -31071,15 +31180,17 @@ const nowDown = (earlier) => ({
 /* harmony export */   gT: () => (/* binding */ describeQueues)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5867);
-/* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5637);
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(3767);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(1335);
-/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(2087);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8472);
-/* harmony import */ var _lookup_remediations_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7072);
-/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9879);
+/* harmony import */ var _policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4273);
+/* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5867);
+/* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5637);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(1335);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2087);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(8472);
+/* harmony import */ var _lookup_remediations_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7072);
+/* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(9879);
+
 
 
 
@@ -31093,12 +31204,12 @@ const nowDown = (earlier) => ({
 function describeQueues(verdict) {
     if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning')
         return '';
-    const mayHidePartitions = (0,_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .hasOldNode */ .iK)(verdict);
+    const mayHidePartitions = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findOldNodes */ .Ub)(verdict).length > 0;
     const predicateOf = ({ state }) => mayHidePartitions && state !== 'partitioned'
         ? NOT_CONFIRMED
         : (PREDICATES[state] ?? NOT_CHECKED);
-    const groups = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(verdict.queues, predicateOf);
-    const clauses = [...groups].map(([{ one, many }, queues]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameQueues */ .OV)(queues)} ${queues.length === 1 ? one : many}`);
+    const groups = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)(verdict.queues, predicateOf);
+    const clauses = [...groups].map(([{ one, many }, queues]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameQueues */ .OV)(queues)} ${queues.length === 1 ? one : many}`);
     const caveat = groups.has(NOT_CONFIRMED)
         ? " That isn't an all-clear: an old node can hide partitions, and the cluster may have other queues."
         : '';
@@ -31115,12 +31226,12 @@ const NOT_CONFIRMED = {
     many: 'are not confirmed as partitioned',
 };
 function warnAboutQueues(verdict, context) {
-    const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'queues');
+    const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__/* .input */ .hF)(context, 'queues');
     if (verdict.outcome === 'passed-with-warning')
         return [
-            `The release can proceed because everything in ${option} already exists: ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameQueues */ .OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
+            `The release can proceed because everything in ${option} already exists: ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameQueues */ .OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
         ];
-    const rejected = verdict.queues.find(_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .isRejected */ .TK);
+    const rejected = verdict.queues.find(_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .isRejected */ .TK);
     if (verdict.outcome === 'failed' || !rejected || verdict.queues.some(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isDefinite */ .Nc))
         return [];
     return [
@@ -31128,16 +31239,16 @@ function warnAboutQueues(verdict, context) {
     ];
 }
 function explainQueues(verdict, context) {
-    if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyOutages */ .H_)(verdict) || verdict.queues.length === 0)
+    if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .hasOnlyOutages */ .H_)(verdict) || verdict.queues.length === 0)
         return [];
-    const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'queues');
-    if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .isExcusable */ .ZM)(verdict))
+    const option = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__/* .input */ .hF)(context, 'queues');
+    if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .isExcusable */ .ZM)(verdict))
         return [
-            `**${option} can't excuse the outage, because ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_7__/* .input */ .hF)(context, 'peers')} spans separate clusters.** A queue that exists in one may be missing from the other. Check each cluster separately.`,
+            `**${option} can't excuse the outage, because ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__/* .input */ .hF)(context, 'peers')} spans separate clusters.** A queue that exists in one may be missing from the other. Check each cluster separately.`,
         ];
     const rule = `The gate tolerates a node that is down only if everything in ${option} already exists as a partitioned queue.`;
-    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
-        const names = (0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameQueues */ .OV)(queues);
+    return [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {
+        const names = (0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameQueues */ .OV)(queues);
         const isOne = queues.length === 1;
         if (state === 'partitioned')
             return [];
@@ -31150,13 +31261,13 @@ function explainQueues(verdict, context) {
 }
 function explainLookup(queue, verdict, context) {
     const { node, failure } = queue;
-    const step = (0,_lookup_remediations_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseOnLookup */ .sU)(queue, verdict, context);
+    const step = (0,_lookup_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseOnLookup */ .sU)(queue, verdict, context);
     if (!node || !failure)
         return step;
     const reason = failure.statusCode
-        ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .untrusted */ .bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
-        : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeFailure */ .Ic)(failure));
-    return `The lookup on ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_6__/* .nameNode */ .et)(node)} failed: ${reason}. ${step}`;
+        ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_9__/* .untrusted */ .bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
+        : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_10__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .describeFailure */ .Ic)(failure));
+    return `The lookup on ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNode */ .et)(node)} failed: ${reason}. ${step}`;
 }
 
 

@@ -1,6 +1,7 @@
 import type { Context } from '../model.ts'
 import { checkClocks, PRESERVE_HEADERS } from '../report/messages/lookup-remediations.ts'
-import { adviseUpgrade, suggestTimeout } from '../report/messages/node-remediations.ts'
+import { adviseUpgrade } from '../report/messages/message-loss.ts'
+import { suggestTimeout } from '../report/messages/node-remediations.ts'
 import { runbook } from '../report/text/inputs-and-links.ts'
 import { code } from '../report/text/markdown.ts'
 import { nameNode } from '../report/text/names.ts'

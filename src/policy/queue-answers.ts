@@ -28,17 +28,6 @@ export function mergeAnswers(answers: Queue[]): Queue[] {
 const rankOf = (answer: Queue): number =>
   PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state]
 
-/**
- * Returns the queues that an old node endangers. One `partitioned` answer settles that, because an
- * old leader reports a partitioned queue as an ordinary one, but never the reverse.
- */
-export const findQueuesAtRisk = (answers: Queue[], evaluation: Evaluation): Queue[] =>
-  hasOldNode(evaluation) ? answers.filter(({ state }) => state === 'partitioned') : []
-
-/** Whether a node is too old, or was when it was last seen. The gate then always fails. */
-export const hasOldNode = ({ nodes }: Evaluation): boolean =>
-  nodes.some(({ lastAnswer }) => lastAnswer?.failure?.code === 'too-old')
-
 /** Returns the unconfirmed queues that a node failed on transiently, unless a retry can't help. */
 export function findRetryable(queues: Queue[], answers: Queue[], evaluation: Evaluation): string[] {
   const isSettled = queues.some(({ state }) => FINAL_STATES.includes(state))

@@ -3,6 +3,7 @@ import {
   type Failure,
   type Health,
   type HealthStatus,
+  HTFIFO,
   MAX_BODY_BYTES,
 } from '../model.ts'
 import { type Exchange, type HttpRequest, parseJsonFields } from './http.ts'
@@ -21,11 +22,7 @@ export function parseHealth({ response, failure }: Exchange, capability: string)
   if (response.statusCode !== 200) return failed('http-error', classifyStatus(response))
 
   const body = `${response.body}`.trim()
-  const lacksCapability: Failure = {
-    code: capability === 'htfifo' ? 'too-old' : 'missing-capability',
-    capability,
-  }
-  if (body === 'ok') return failed('legacy', lacksCapability)
+  if (body === 'ok') return failed('legacy', { code: 'too-old', capability })
 
   const isOversized = response.body.length > MAX_BODY_BYTES
   const { capabilities, status = 'ok' } = parseJsonFields(response.body)
@@ -35,8 +32,10 @@ export function parseHealth({ response, failure }: Exchange, capability: string)
     const body = typeof status === 'string' ? status : JSON.stringify(status)
     return failed('unhealthy', { code: 'unhealthy', body }, capabilities)
   }
-  if (!capabilities.includes(capability))
-    return failed('missing-capability', lacksCapability, capabilities)
+  if (!capabilities.includes(capability)) {
+    const code = capabilities.includes(HTFIFO) ? 'missing-capability' : 'too-old'
+    return failed('missing-capability', { code, capability }, capabilities)
+  }
   return { status: 'advertises', capabilities }
 }
 

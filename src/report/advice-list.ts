@@ -1,9 +1,10 @@
 import { kindOf } from '../failure-kinds.ts'
 import type { Context, RequiredNode, Verdict } from '../model.ts'
-import { findQueuesAtRisk } from '../policy/queue-answers.ts'
-import { sortFailing } from './advice-order.ts'
+import { findQueuesAtRisk } from '../policy/message-loss.ts'
+import { precedesUpgrades, sortFailing } from './advice-order.ts'
 import { groupBy } from './group-by.ts'
 import { CLUSTER_MESSAGES, describeClusterFailure } from './messages/cluster-failures.ts'
+import { warnAboutMessageLoss } from './messages/message-loss.ts'
 import { describeStates, detailOf } from './messages/node-descriptions.ts'
 import { needsDetail, REMEDIATIONS } from './messages/node-remediations.ts'
 import { explainQueues } from './messages/queue-states.ts'
@@ -14,8 +15,19 @@ import { formatDuration } from './text/numbers.ts'
 
 /** Says what to do, in order. Each item names the nodes, their state, and one safe first step. */
 export function advise(verdict: Verdict, context: Context): string[] {
+  const failing = sortFailing(verdict.nodes)
+  const first = adviseOnNodes(failing.filter(precedesUpgrades), verdict, context)
+  const later = adviseOnNodes(
+    failing.filter((node) => !precedesUpgrades(node)),
+    verdict,
+    context,
+  )
+  const messageLoss = warnAboutMessageLoss(verdict, context)
+  // The warning may advise an upgrade, and then has to wait its turn. With a queue at risk, it doesn't.
+  const isUrgent = findQueuesAtRisk(verdict).length > 0
   return [
-    ...adviseOnNodes(verdict, context),
+    ...(isUrgent ? [...messageLoss, ...first] : [...first, ...messageLoss]),
+    ...later,
     ...adviseOnCluster(verdict, context),
     ...explainQueues(verdict, context),
     ...suggestWait(verdict, context),
@@ -23,19 +35,17 @@ export function advise(verdict: Verdict, context: Context): string[] {
 }
 
 /** Nodes that need the same step share an item. */
-function adviseOnNodes(verdict: Verdict, context: Context): string[] {
-  const queuesAtRisk = findQueuesAtRisk(verdict.queues, verdict)
-  const byStep = groupBy(
-    sortFailing(verdict.nodes),
-    ({ failure }) => failure && REMEDIATIONS[failure.code],
-  )
-  return [...byStep].map(([remediation, nodes]) =>
-    [
+function adviseOnNodes(failing: RequiredNode[], verdict: Verdict, context: Context): string[] {
+  const byStep = groupBy(failing, ({ failure }) => failure && REMEDIATIONS[failure.code])
+  return [...byStep].flatMap(([remediation, nodes]) => {
+    if (!remediation) return []
+    const observations = describeObservations(nodes.filter(needsDetail))
+    return [
       `**${describeStates(nodes)}.**`,
-      ...describeObservations(nodes.filter(needsDetail)),
-      remediation?.(context, nodes, queuesAtRisk),
-    ].join(' '),
-  )
+      ...observations,
+      remediation(context, nodes, verdict),
+    ].join(' ')
+  })
 }
 
 /** Nodes that need the same step can differ in detail, such as the HTTP status. */

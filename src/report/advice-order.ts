@@ -22,8 +22,12 @@ const ORDER = [
   'raft-unavailable',
 ]
 
+const rankOf = ({ failure }: RequiredNode): number => ORDER.indexOf(failure?.code ?? '')
+
 /** Returns the failing nodes, in the order in which to deal with them. */
-export function sortFailing(nodes: RequiredNode[]): RequiredNode[] {
-  const rankOf = ({ failure }: RequiredNode) => ORDER.indexOf(failure?.code ?? '')
-  return nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b))
-}
+export const sortFailing = (nodes: RequiredNode[]): RequiredNode[] =>
+  nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b))
+
+/** Whether a node's failure must be resolved before any node is upgraded. */
+export const precedesUpgrades = (node: RequiredNode): boolean =>
+  rankOf(node) < ORDER.indexOf('too-old')

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { NO_HISTORY, recall } from '../../src/policy/history.ts'
+import { NO_HISTORY, recall, remember } from '../../src/policy/history.ts'
 import { decide, evaluate } from '../../src/policy/verdict.ts'
 
 /** The probe result of a listed node. Unless changed, it is ready and its Raft port refuses. */
@@ -24,15 +24,21 @@ export function listed(address, { members = [], ...changes } = {}) {
 export const discovered = (address, changes) => listed(address, { isListed: false, ...changes })
 
 /** The changes that make a node fail its health probe. */
-export const failing = (status, code, details = {}) => ({
-  health: { status, capabilities: [], failure: { code, ...details } },
+export const failing = (status, code, details = {}, capabilities = []) => ({
+  health: { status, capabilities, failure: { code, ...details } },
 })
 
 export const DOWN = failing('unreachable', 'refused')
 export const TIMED_OUT = failing('timeout', 'response-timeout', { timeoutMs: 3_000 })
 export const OLD = failing('legacy', 'too-old', { capability: 'htfifo' })
 export const NO_CAPABILITY = failing('missing-capability', 'too-old', { capability: 'htfifo' })
-export const UNHEALTHY = failing('unhealthy', 'unhealthy', { body: 'starting' })
+export const LACKS_NEXT = failing(
+  'missing-capability',
+  'missing-capability',
+  { capability: 'next' },
+  ['htfifo'],
+)
+export const UNHEALTHY = failing('unhealthy', 'unhealthy', { body: 'starting' }, ['htfifo'])
 export const BAD_GATEWAY = failing('http-error', 'server-error', { statusCode: 502 })
 export const OTHER_SERVICE = failing('malformed', 'invalid-body', { body: '<html>' })
 
@@ -49,16 +55,17 @@ export const reporting = (hosts, nodes) =>
     node.isListed ? { ...node, membership: { members: membersAt(...hosts) } } : node,
   )
 
-/** The verdict of one poll. */
-export function verdictOf(
-  results,
-  { mode = 'best-effort', queues = [], history = NO_HISTORY } = {},
-) {
-  return decide(
-    evaluate(
-      results.map((result) => recall(history, result)),
-      mode,
-    ),
-    queues,
-  )
+/** The verdict of the last of several polls. */
+export function verdictAfter(polls, { mode = 'best-effort', queues = [] } = {}) {
+  let history = NO_HISTORY
+  const evaluations = polls.map((results) => {
+    const probed = results.map((result) => recall(history, result))
+    const evaluation = evaluate(probed, mode)
+    history = remember(history, probed, evaluation.nodes)
+    return evaluation
+  })
+  return decide(evaluations.at(-1), queues)
 }
+
+/** The verdict of one poll. */
+export const verdictOf = (results, options) => verdictAfter([results], options)

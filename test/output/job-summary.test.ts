@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import {
   DOWN,
   discovered,
-  failing,
+  LACKS_NEXT,
   listed,
   membersAt,
   OLD,
@@ -14,7 +14,6 @@ import { summaryOf } from '../helpers/summary.ts'
 const members = membersAt('kv01', 'kv02')
 const many = (length, changesOf) =>
   Array.from({ length }, (_, n) => listed(`kv${n + 1}`, changesOf(n + 1)))
-const lacksNext = failing('missing-capability', 'missing-capability', { capability: 'next' })
 const queues = [{ name: 'orders.fifo', state: 'partitioned' }]
 
 test('the summary of each kind of result, on one page', async () => {
@@ -33,7 +32,7 @@ test('the summary of each kind of result, on one page', async () => {
     'An old node and an unprobed member': summaryOf(
       reporting(['kv01', 'kv01', 'kv02'], [listed('kv01'), listed('kv02', OLD)]),
     ),
-    'Another capability': summaryOf([listed('kv01', lacksNext)], {
+    'Another capability': summaryOf([listed('kv01', LACKS_NEXT)], {
       values: { capability: 'next' },
     }),
     'Several outages, and the queues exist': summaryOf(

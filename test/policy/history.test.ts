@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest'
-import { NO_HISTORY, recall, remember } from '../../src/policy/history.ts'
-import { decide, evaluate } from '../../src/policy/verdict.ts'
 import {
   DOWN,
   discovered,
@@ -10,19 +8,12 @@ import {
   OLD,
   reporting,
   UNHEALTHY,
+  verdictAfter,
 } from '../builders/nodes.ts'
 
 /** The outcome of the last of several polls, in a release whose queues all exist. */
-function outcomeAfter(...polls) {
-  let history = NO_HISTORY
-  const evaluations = polls.map((results) => {
-    const probed = results.map((result) => recall(history, result))
-    const evaluation = evaluate(probed, 'best-effort')
-    history = remember(history, probed, evaluation.nodes)
-    return evaluation
-  })
-  return decide(evaluations.at(-1), [{ name: 'orders.fifo', state: 'partitioned' }]).outcome
-}
+const outcomeAfter = (...polls) =>
+  verdictAfter(polls, { queues: [{ name: 'orders.fifo', state: 'partitioned' }] }).outcome
 
 const three = (second, third) => [listed('kv1'), listed('kv2', second), listed('kv3', third)]
 
@@ -84,8 +75,7 @@ test('a node that was rebuilt alone still blocks when its Raft port stops answer
 })
 
 test('in strict mode, a member list from an earlier poll does not satisfy the check', () => {
-  const before = reporting(['kv1'], [listed('kv1')]).map((result) => recall(NO_HISTORY, result))
-  const history = remember(NO_HISTORY, before, before)
-  const { nodes } = evaluate([recall(history, listed('kv1'))], 'strict')
+  const polls = [reporting(['kv1'], [listed('kv1')]), [listed('kv1')]]
+  const { nodes } = verdictAfter(polls, { mode: 'strict' })
   expect(nodes[0].failure.code).toBe('raft-unavailable')
 })

@@ -72,10 +72,10 @@ test.each([{}, { n1: ORDINARY }, { n2: ORDINARY }])(
     const { outcome, advice } = await check(['ready', 'ready', 'old', 'down'], responses)
     expect([outcome, ...advice]).toEqual([
       'failed',
-      expect.stringContaining('is down'),
       expect.stringMatching(/too old.*orders\.fifo.*lost now.*don't upgrade yet/),
+      expect.stringContaining('is down'),
     ])
-    expect(advice[1]).not.toContain('one node at a time')
+    expect(advice[0]).not.toContain('one node at a time')
   },
 )
 

@@ -73,6 +73,7 @@ test.each([
 })
 
 test('only a missing htfifo means that a node is too old', () => {
-  expect(parse(200, 'ok').failure.code).toBe('too-old')
+  expect(parse(200, 'ok', {}, 'next').failure.code).toBe('too-old')
+  expect(parse(200, '{"capabilities":[]}', {}, 'next').failure.code).toBe('too-old')
   expect(parse(200, READY, {}, 'next').failure.code).toBe('missing-capability')
 })

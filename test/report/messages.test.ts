@@ -43,9 +43,9 @@ const DETAILS = {
 }
 
 const nodeWith = (address, code) => ({
-  ...listed(address),
+  ...listed(address, /too-old/.test(code) ? OLD : DOWN),
   failure: { code, ...DETAILS[code] },
-  ...(code === 'down-after-not-ready' && { lastAnswer: OLD.health }),
+  ...(/too-old|down-after/.test(code) && { lastAnswer: OLD.health }),
 })
 
 const adviceOn = (changes, context = contextOf()) =>
@@ -104,7 +104,9 @@ test('every message, on one page', async () => {
       adviceOnQueue({ state: 'not-queried', node: undefined }, oneDown.slice(2)),
     ],
   ]
-  const page = entries.map(([title, advice]) => `### ${title}\n\n${advice}\n`).join('\n')
+  const page = entries
+    .map(([title, advice]) => `### ${title}\n\n${[advice].flat().join('\n\n')}\n`)
+    .join('\n')
   expect(page).not.toMatch(/`""`|undefined/)
   await expect(page).toMatchFileSnapshot('../snapshots/messages.md')
 })

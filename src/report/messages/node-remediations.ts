@@ -1,22 +1,14 @@
 import type { NodeFailureCode } from '../../failure-kinds.ts'
-import { type Context, type Queue, type RequiredNode, USUAL_SQS_PORT } from '../../model.ts'
+import { type Context, type RequiredNode, USUAL_SQS_PORT, type Verdict } from '../../model.ts'
+import { findOldNodes, mayHaveSplit } from '../../policy/message-loss.ts'
 import { upperFirst } from '../text/english.ts'
 import { input, runbook, runner } from '../text/inputs-and-links.ts'
 import { code } from '../text/markdown.ts'
-import { addressWithPort, nameMembers, nameQueues } from '../text/names.ts'
+import { addressWithPort, nameMembers } from '../text/names.ts'
 import { formatDuration } from '../text/numbers.ts'
 
 /** One safe first step for the nodes that need it. */
-type Remediation = (context: Context, nodes: RequiredNode[], queuesAtRisk?: Queue[]) => string
-
-const MESSAGES_AT_RISK =
-  "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable."
-
-/** The upgrade advice, with its safety conditions. The canary gives the same. */
-export const adviseUpgrade = (context: Context): string =>
-  `First check whether the cluster has partitioned queues. ${runbook(context, 'a-node-is-too-old')}
-- **None:** upgrade one node at a time, only while all others are up.
-- **Any, or unsure:** ${MESSAGES_AT_RISK}`
+type Remediation = (context: Context, nodes: RequiredNode[], verdict: Verdict) => string
 
 /** A `timeout` to try for a node that is slow. */
 export const suggestTimeout = (context: Context): string =>
@@ -25,17 +17,15 @@ export const suggestTimeout = (context: Context): string =>
 const peers = (context: Context) => input(context, 'peers')
 const downRunbook = (context: Context) => runbook(context, 'a-node-is-down')
 
-const checkProcess: Remediation = (context) =>
+const checkProcess = (context: Context) =>
   `Check whether elastickv is running there, and read its log. Don't restart the other nodes. ${downRunbook(context)}`
 
-const useScheme =
-  (scheme: string): Remediation =>
-  (context, nodes) => {
-    const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${addressWithPort(url)}`)
-    return `In ${peers(context)}, use ${code(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`
-  }
+const useScheme = (scheme: string) => (context: Context, nodes: RequiredNode[]) => {
+  const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${addressWithPort(url)}`)
+  return `In ${peers(context)}, use ${code(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`
+}
 
-const useSqsPort: Remediation = (context, nodes) => {
+const useSqsPort = (context: Context, nodes: RequiredNode[]) => {
   const hasTriedDefault = nodes.some(({ url }) => url.port === USUAL_SQS_PORT)
   return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ` (usually port ${USUAL_SQS_PORT})`}.`
 }
@@ -45,7 +35,7 @@ const checkResponder: Remediation = (context, nodes) =>
     ? `Another service or ${runner(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
     : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`
 
-const bypassProxy: Remediation = (context, nodes) => {
+const bypassProxy = (context: Context, nodes: RequiredNode[]) => {
   // The new value replaces the runner's, so it has to include the existing entries.
   const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)])
   const setting = context.isCli
@@ -55,13 +45,13 @@ const bypassProxy: Remediation = (context, nodes) => {
 }
 
 /** The first step for each failure. `advice-order.ts` decides which comes first. */
-export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
+export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
   'membership-mismatch': (context) =>
     `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
   unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
 
   'down-after-not-ready': (context) =>
-    `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. If it is being upgraded, let it finish. Otherwise, read its elastickv log. ${downRunbook(context)}`,
+    `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
   'not-a-member': (context, [node]) =>
     `The members are ${nameMembers(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
   refused: checkProcess,
@@ -80,15 +70,12 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
     `Check whether the host is up. If it is, look for a firewall between it and ${runner(context)}. ${downRunbook(context)}`,
   'server-error': (context) =>
     `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
-  'down-behind-proxy': (context, nodes) =>
-    `${upperFirst(runner(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context, nodes)}`,
+  'down-behind-proxy': (context) =>
+    `${upperFirst(runner(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context)}`,
 
-  'too-old': (context, _nodes, queuesAtRisk = []) =>
-    queuesAtRisk.length > 0
-      ? `${nameQueues(queuesAtRisk)} ${queuesAtRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${runbook(context, 'a-node-is-too-old')}`
-      : adviseUpgrade(context),
-  'too-old-image': (context) =>
-    `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${runbook(context, 'a-node-is-too-old')}`,
+  // `message-loss.ts` has the step for every old node.
+  'too-old': undefined,
+  'too-old-image': undefined,
 
   'multiple-addresses': (context) =>
     `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes.`,
@@ -114,16 +101,18 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation> = {
   'oversized-body': checkResponder,
   'request-failed': (context) =>
     `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
-  'missing-capability': (context) =>
-    `Check the spelling of ${input(context, 'capability')}. If it is correct, upgrade one node at a time, and only while all other nodes are up. ${runbook(context, 'restart-or-upgrade-nodes')}`,
+  'missing-capability': (context, _nodes, verdict) => {
+    const checkSpelling = `Check the spelling of ${input(context, 'capability')}.`
+    return findOldNodes(verdict).length > 0 || mayHaveSplit(verdict)
+      ? `${checkSpelling} Don't upgrade yet: resolve the other problems first.`
+      : `${checkSpelling} If it is correct, upgrade one node at a time, and only while all other nodes are up. ${runbook(context, 'restart-or-upgrade-nodes')}`
+  },
   'raft-unavailable': (context) =>
     `Check that ${input(context, 'raft-port')} is the port that the nodes use. Never open it to ${runner(context)}: it gives full access to the data. ${runbook(context, 'a-raft-port-does-not-answer')}`,
 }
 
 /** The failures whose step is the same whatever the Detail column says. */
 const STEP_IGNORES_DETAIL: NodeFailureCode[] = [
-  'too-old',
-  'too-old-image',
   'down-after-not-ready',
   'refused',
   'all-refused',

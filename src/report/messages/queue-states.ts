@@ -1,5 +1,6 @@
 import { type Context, isDefinite, type Queue, type QueueState, type Verdict } from '../../model.ts'
-import { hasOldNode, isRejected } from '../../policy/queue-answers.ts'
+import { findOldNodes } from '../../policy/message-loss.ts'
+import { isRejected } from '../../policy/queue-answers.ts'
 import { hasOnlyOutages, isExcusable } from '../../policy/verdict.ts'
 import { groupBy } from '../group-by.ts'
 import { lowerFirst } from '../text/english.ts'
@@ -12,7 +13,7 @@ import { describeFailure } from './node-descriptions.ts'
 /** One line with the state of each queue. Empty without `queues`, or if the warning names them all. */
 export function describeQueues(verdict: Verdict): string {
   if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning') return ''
-  const mayHidePartitions = hasOldNode(verdict)
+  const mayHidePartitions = findOldNodes(verdict).length > 0
   const predicateOf = ({ state }: Queue) =>
     mayHidePartitions && state !== 'partitioned'
       ? NOT_CONFIRMED

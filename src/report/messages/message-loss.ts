@@ -1,0 +1,55 @@
+import { type Context, hasAnswered, isReady, type RequiredNode, type Verdict } from '../../model.ts'
+import { findOldNodes, findQueuesAtRisk, mayHaveSplit } from '../../policy/message-loss.ts'
+import { groupBy } from '../group-by.ts'
+import { joinItems } from '../text/english.ts'
+import { runbook } from '../text/inputs-and-links.ts'
+import { nameNodes, nameQueues } from '../text/names.ts'
+
+const MESSAGES_AT_RISK =
+  "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable."
+
+/** The one item about all old nodes, whatever else is wrong with them. Empty if there are none. */
+export function warnAboutMessageLoss(verdict: Verdict, context: Context): string[] {
+  const nodes = findOldNodes(verdict)
+  if (nodes.length === 0) return []
+  return [`**${describeOldNodes(nodes)}.** ${chooseStep(verdict, nodes, context)}`]
+}
+
+function chooseStep(verdict: Verdict, nodes: RequiredNode[], context: Context): string {
+  const link = runbook(context, 'a-node-is-too-old')
+  const atRisk = findQueuesAtRisk(verdict)
+  if (atRisk.length > 0)
+    return `${nameQueues(atRisk)} ${atRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${link}`
+  if (mayHaveSplit(verdict))
+    return `If the cluster has partitioned queues, ${MESSAGES_AT_RISK} ${link}`
+  if (nodes.every(({ failure }) => failure?.code === 'too-old-image'))
+    return `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${link}`
+  return adviseUpgrade(context)
+}
+
+/** The upgrade advice, with its safety conditions. The canary gives the same. */
+export const adviseUpgrade = (context: Context): string =>
+  `First check whether the cluster has partitioned queues. ${runbook(context, 'a-node-is-too-old')}
+- **None:** upgrade one node at a time, only while all others are up.
+- **Any, or unsure:** ${MESSAGES_AT_RISK}`
+
+const PREDICATES = {
+  ready: { one: 'lacks `htfifo`', many: 'lack `htfifo`' }, // For another `capability`.
+  old: { one: 'is too old', many: 'are too old' },
+  unreachable: {
+    one: 'was too old when it last answered',
+    many: 'were too old when they last answered',
+  },
+}
+
+function describeOldNodes(nodes: RequiredNode[]): string {
+  const groups = groupBy(nodes, (node) => {
+    if (isReady(node)) return PREDICATES.ready
+    return hasAnswered(node) ? PREDICATES.old : PREDICATES.unreachable
+  })
+  return joinItems(
+    [...groups].map(
+      ([{ one, many }, group]) => `${nameNodes(group)} ${group.length === 1 ? one : many}`,
+    ),
+  )
+}
