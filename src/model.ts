@@ -175,6 +175,8 @@ export interface Observation extends ProbeResult {
   latestMembers: Member[]
   /** The last health response from elastickv itself, in this poll or an earlier one. */
   lastAnswer: Health | undefined
+  /** Whether this address was ready in the previous poll, and now lacks the capability. */
+  hasRegressed: boolean
 }
 
 /** A node that must be ready for the gate to pass. */

@@ -27822,7 +27822,7 @@ const collapse = (title, content) => `<details><summary>${title}</summary>\n\n${
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   Z: () => (/* binding */ trackProgress)
 /* harmony export */ });
-/* harmony import */ var _report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7885);
+/* harmony import */ var _report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(3034);
 /* harmony import */ var _report_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4029);
 /* harmony import */ var _report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9819);
 /* harmony import */ var _report_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
@@ -27942,8 +27942,13 @@ function describeChanges(before, after) {
 /* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
 
 
-const NO_HISTORY = { memberLists: new Map(), answers: new Map() };
-function recall({ memberLists, answers }, result) {
+const NO_HISTORY = {
+    memberLists: new Map(),
+    answers: new Map(),
+    readyUrls: new Set(),
+};
+function recall(history, result) {
+    const { memberLists, answers, readyUrls } = history;
     const { url, health, membership } = result;
     const candidates = (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .hasAnswered */ .uG)(result)
         ? [health]
@@ -27952,18 +27957,20 @@ function recall({ memberLists, answers }, result) {
         ...result,
         latestMembers: membership.members.length > 0 ? membership.members : (memberLists.get(url.href) ?? []),
         lastAnswer: candidates.find(({ failure }) => failure) ?? candidates[0],
+        hasRegressed: readyUrls.has(url.href) && health.failure?.capability !== undefined,
     };
 }
 function remember(history, probed, required) {
     const memberLists = new Map(history.memberLists);
     for (const { url, latestMembers } of probed)
         memberLists.set(url.href, latestMembers);
+    const ready = probed.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_);
     const notReady = required.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .hasAnswered */ .uG)(node) && !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node));
     const answers = new Map(history.answers);
-    for (const node of [...probed.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_), ...notReady])
+    for (const node of [...ready, ...notReady])
         for (const key of keysOf(node))
             answers.set(key, node.health);
-    return { memberLists, answers };
+    return { memberLists, answers, readyUrls: new Set(ready.map(({ url }) => url.href)) };
 }
 const keysOf = (node) => [node.url.href, (0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointOf */ .X5)(node)];
 const reportsNotReady = ({ lastAnswer }) => lastAnswer?.failure !== undefined;
@@ -28427,7 +28434,9 @@ function hasOnlyOutages(evaluation) {
     return kinds.length > 0 && kinds.every((kind) => kind === 'outage');
 }
 const isExcusable = (evaluation) => hasOnlyOutages(evaluation) && !evaluation.separateNodes;
-const isWorthRetrying = (verdict) => verdict.outcome === 'failed' && !failureKinds(verdict).includes('limit');
+const isWorthRetrying = (verdict) => verdict.outcome === 'failed' &&
+    !failureKinds(verdict).includes('limit') &&
+    !verdict.nodes.some(({ hasRegressed }) => hasRegressed);
 const failureKinds = ({ nodes, clusterFailure }) => [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => (0,failure_kinds/* kindOf */.I)(one) ?? []);
 const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state }) => state === 'partitioned');
 
@@ -28497,13 +28506,14 @@ function parseHealth({ response, failure }, capability) {
     const { capabilities, status = 'ok' } = (0,http/* parseJsonFields */.Xy)(response.body);
     if (isOversized || !isStringArray(capabilities))
         return failed('malformed', { code: isOversized ? 'oversized-body' : 'invalid-body', body });
+    const lacking = capabilities.includes(capability) ? undefined : { capability };
     if (status !== 'ok') {
         const body = typeof status === 'string' ? status : JSON.stringify(status);
-        return failed('unhealthy', { code: 'unhealthy', body }, capabilities);
+        return failed('unhealthy', { code: 'unhealthy', body, ...lacking }, capabilities);
     }
-    if (!capabilities.includes(capability)) {
+    if (lacking) {
         const code = capabilities.includes(model/* HTFIFO */.Jz) ? 'missing-capability' : 'too-old';
-        return failed('missing-capability', { code, capability }, capabilities);
+        return failed('missing-capability', { code, ...lacking }, capabilities);
     }
     return { status: 'advertises', capabilities };
 }
@@ -30495,27 +30505,65 @@ const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 
 /***/ }),
 
-/***/ 7885:
+/***/ 3034:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   T: () => (/* binding */ advise)
-/* harmony export */ });
-/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
-/* harmony import */ var _policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4273);
-/* harmony import */ var _advice_order_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4269);
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(3767);
-/* harmony import */ var _messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(4029);
-/* harmony import */ var _messages_message_loss_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1382);
-/* harmony import */ var _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(9879);
-/* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7462);
-/* harmony import */ var _messages_queue_states_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(3791);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_11__ = __nccwpck_require__(1335);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(8472);
-/* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_12__ = __nccwpck_require__(7450);
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  T: () => (/* binding */ advise)
+});
+
+// EXTERNAL MODULE: ./src/policy/message-loss.ts
+var message_loss = __nccwpck_require__(4273);
+// EXTERNAL MODULE: ./src/report/advice-order.ts
+var advice_order = __nccwpck_require__(4269);
+// EXTERNAL MODULE: ./src/report/group-by.ts
+var group_by = __nccwpck_require__(3767);
+// EXTERNAL MODULE: ./src/report/messages/cluster-failures.ts
+var cluster_failures = __nccwpck_require__(4029);
+// EXTERNAL MODULE: ./src/report/messages/message-loss.ts
+var messages_message_loss = __nccwpck_require__(1382);
+// EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
+var node_descriptions = __nccwpck_require__(9879);
+// EXTERNAL MODULE: ./src/report/messages/node-remediations.ts
+var node_remediations = __nccwpck_require__(7462);
+// EXTERNAL MODULE: ./src/report/messages/queue-states.ts
+var queue_states = __nccwpck_require__(3791);
+// EXTERNAL MODULE: ./src/failure-kinds.ts
+var failure_kinds = __nccwpck_require__(9139);
+// EXTERNAL MODULE: ./src/report/text/inputs-and-links.ts
+var inputs_and_links = __nccwpck_require__(1335);
+// EXTERNAL MODULE: ./src/report/text/names.ts
+var names = __nccwpck_require__(8472);
+// EXTERNAL MODULE: ./src/report/text/numbers.ts
+var numbers = __nccwpck_require__(7450);
+;// CONCATENATED MODULE: ./src/report/messages/waiting.ts
 
 
+
+
+function explainRegression({ nodes }, context) {
+    const regressed = nodes.filter(({ hasRegressed }) => hasRegressed);
+    if (regressed.length === 0)
+        return [];
+    return [
+        `**${(0,names/* nameNodes */.db)(regressed)} lost the capability between two polls, so the gate stopped waiting.** Either the node was just rolled back, or the address is a load balancer, such as a Swarm ingress port or a NodePort. A load balancer can pass by chance, so check that ${(0,inputs_and_links/* input */.hF)(context, 'peers')} has each node's own address.`,
+    ];
+}
+function suggestWait({ outcome, nodes }, context) {
+    const { timeoutMs, waitMs } = context.inputs;
+    const hasOutage = nodes.some(({ failure }) => (0,failure_kinds/* kindOf */.I)(failure) === 'outage');
+    if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
+        return [];
+    return [
+        `**The gate polled only once.** ${(0,inputs_and_links/* input */.hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,inputs_and_links/* input */.hF)(context, 'wait', (0,numbers/* formatDuration */.a3)(timeoutMs))}.`,
+    ];
+}
+
+// EXTERNAL MODULE: ./src/report/text/english.ts
+var english = __nccwpck_require__(2888);
+;// CONCATENATED MODULE: ./src/report/advice-list.ts
 
 
 
@@ -30528,54 +30576,48 @@ const fieldsOf = (value) => typeof value === 'object' ? { ...value } : {};
 
 
 function advise(verdict, context) {
-    const failing = (0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .sortFailing */ .j)(verdict.nodes);
-    const first = adviseOnNodes(failing.filter(_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .precedesUpgrades */ .T), verdict, context);
-    const later = adviseOnNodes(failing.filter((node) => !(0,_advice_order_js__WEBPACK_IMPORTED_MODULE_2__/* .precedesUpgrades */ .T)(node)), verdict, context);
-    const messageLoss = (0,_messages_message_loss_js__WEBPACK_IMPORTED_MODULE_4__/* .warnAboutMessageLoss */ .O)(verdict, context);
-    const isUrgent = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict).length > 0;
+    const failing = (0,advice_order/* sortFailing */.j)(verdict.nodes);
+    const first = [
+        ...explainRegression(verdict, context),
+        ...adviseOnNodes(failing.filter(advice_order/* precedesUpgrades */.T), verdict, context),
+    ];
+    const later = adviseOnNodes(failing.filter((node) => !(0,advice_order/* precedesUpgrades */.T)(node)), verdict, context);
+    const messageLoss = (0,messages_message_loss/* warnAboutMessageLoss */.O)(verdict, context);
+    const isUrgent = (0,message_loss/* findQueuesAtRisk */.Ou)(verdict).length > 0;
     return [
         ...(isUrgent ? [...messageLoss, ...first] : [...first, ...messageLoss]),
         ...later,
         ...adviseOnCluster(verdict, context),
-        ...(0,_messages_queue_states_js__WEBPACK_IMPORTED_MODULE_7__/* .explainQueues */ .ai)(verdict, context),
+        ...(0,queue_states/* explainQueues */.ai)(verdict, context),
         ...suggestWait(verdict, context),
     ];
 }
 function adviseOnNodes(failing, verdict, context) {
-    const byStep = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_8__/* .groupBy */ .$)(failing, ({ failure }) => failure && _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_6__/* .REMEDIATIONS */ .bs[failure.code]);
+    const byStep = (0,group_by/* groupBy */.$)(failing, ({ failure }) => failure && node_remediations/* REMEDIATIONS */.bs[failure.code]);
     return [...byStep].flatMap(([remediation, nodes]) => {
         if (!remediation)
             return [];
-        const observations = describeObservations(nodes.filter(_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_6__/* .needsDetail */ .t1));
+        const observations = describeObservations(nodes.filter(node_remediations/* needsDetail */.t1));
         return [
-            `**${(0,_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .describeStates */ .k_)(nodes)}.**`,
+            `**${(0,node_descriptions/* describeStates */.k_)(nodes)}.**`,
             ...observations,
             remediation(context, nodes, verdict),
         ].join(' ');
     });
 }
 function describeObservations(nodes) {
-    const groups = [...(0,_group_by_js__WEBPACK_IMPORTED_MODULE_8__/* .groupBy */ .$)(nodes, _messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .detailOf */ .Rw)];
+    const groups = [...(0,group_by/* groupBy */.$)(nodes, node_descriptions/* detailOf */.Rw)];
     if (groups.length === 1)
         return groups.map(([detail]) => `${detail}.`);
-    const sentences = groups.map(([detail, group]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_9__/* .nameNodes */ .db)(group)}: ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_10__/* .lowerFirst */ .oZ)(detail)}.`);
+    const sentences = groups.map(([detail, group]) => `${(0,names/* nameNodes */.db)(group)}: ${(0,english/* lowerFirst */.oZ)(detail)}.`);
     return groups.length > 3 ? [...sentences.slice(0, 3), 'The table has the rest.'] : sentences;
 }
 function adviseOnCluster({ clusterFailure }, context) {
     if (!clusterFailure)
         return [];
-    const { problem, remediation } = _messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code];
+    const { problem, remediation } = cluster_failures/* CLUSTER_MESSAGES */.O[clusterFailure.code];
     return [
-        `**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_10__/* .upperFirst */ .Zb)(problem())}.** ${(0,_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .describeClusterFailure */ .m)(clusterFailure)}. ${remediation(context)}`,
-    ];
-}
-function suggestWait({ outcome, nodes }, context) {
-    const { timeoutMs, waitMs } = context.inputs;
-    const hasOutage = nodes.some(({ failure }) => (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(failure) === 'outage');
-    if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
-        return [];
-    return [
-        `**The gate polled only once.** ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_11__/* .input */ .hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_11__/* .input */ .hF)(context, 'wait', (0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_12__/* .formatDuration */ .a3)(timeoutMs))}.`,
+        `**${(0,english/* upperFirst */.Zb)(problem())}.** ${(0,cluster_failures/* describeClusterFailure */.m)(clusterFailure)}. ${remediation(context)}`,
     ];
 }
 
@@ -31485,8 +31527,8 @@ __nccwpck_require__.d(__webpack_exports__, {
   X: () => (/* binding */ describeVerdict)
 });
 
-// EXTERNAL MODULE: ./src/report/advice-list.ts
-var advice_list = __nccwpck_require__(7885);
+// EXTERNAL MODULE: ./src/report/advice-list.ts + 1 modules
+var advice_list = __nccwpck_require__(3034);
 // EXTERNAL MODULE: ./src/report/advice-order.ts
 var advice_order = __nccwpck_require__(4269);
 // EXTERNAL MODULE: ./src/report/messages/headline.ts

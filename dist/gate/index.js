@@ -1476,7 +1476,7 @@ function listNodes({ nodes, clusterFailure }, shouldQuote) {
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   Z: () => (/* binding */ trackProgress)
 /* harmony export */ });
-/* harmony import */ var _report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7712);
+/* harmony import */ var _report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2106);
 /* harmony import */ var _report_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4029);
 /* harmony import */ var _report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9819);
 /* harmony import */ var _report_messages_node_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9879);
@@ -1615,8 +1615,13 @@ const toGateResult = (report, inputs, verdict) => ({
 /* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
 
 
-const NO_HISTORY = { memberLists: new Map(), answers: new Map() };
-function recall({ memberLists, answers }, result) {
+const NO_HISTORY = {
+    memberLists: new Map(),
+    answers: new Map(),
+    readyUrls: new Set(),
+};
+function recall(history, result) {
+    const { memberLists, answers, readyUrls } = history;
     const { url, health, membership } = result;
     const candidates = (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .hasAnswered */ .uG)(result)
         ? [health]
@@ -1625,18 +1630,20 @@ function recall({ memberLists, answers }, result) {
         ...result,
         latestMembers: membership.members.length > 0 ? membership.members : (memberLists.get(url.href) ?? []),
         lastAnswer: candidates.find(({ failure }) => failure) ?? candidates[0],
+        hasRegressed: readyUrls.has(url.href) && health.failure?.capability !== undefined,
     };
 }
 function remember(history, probed, required) {
     const memberLists = new Map(history.memberLists);
     for (const { url, latestMembers } of probed)
         memberLists.set(url.href, latestMembers);
+    const ready = probed.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_);
     const notReady = required.filter((node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .hasAnswered */ .uG)(node) && !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node));
     const answers = new Map(history.answers);
-    for (const node of [...probed.filter(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_), ...notReady])
+    for (const node of [...ready, ...notReady])
         for (const key of keysOf(node))
             answers.set(key, node.health);
-    return { memberLists, answers };
+    return { memberLists, answers, readyUrls: new Set(ready.map(({ url }) => url.href)) };
 }
 const keysOf = (node) => [node.url.href, (0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointOf */ .X5)(node)];
 const reportsNotReady = ({ lastAnswer }) => lastAnswer?.failure !== undefined;
@@ -2100,7 +2107,9 @@ function hasOnlyOutages(evaluation) {
     return kinds.length > 0 && kinds.every((kind) => kind === 'outage');
 }
 const isExcusable = (evaluation) => hasOnlyOutages(evaluation) && !evaluation.separateNodes;
-const isWorthRetrying = (verdict) => verdict.outcome === 'failed' && !failureKinds(verdict).includes('limit');
+const isWorthRetrying = (verdict) => verdict.outcome === 'failed' &&
+    !failureKinds(verdict).includes('limit') &&
+    !verdict.nodes.some(({ hasRegressed }) => hasRegressed);
 const failureKinds = ({ nodes, clusterFailure }) => [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => (0,failure_kinds/* kindOf */.I)(one) ?? []);
 const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state }) => state === 'partitioned');
 
@@ -2153,13 +2162,14 @@ function parseHealth({ response, failure }, capability) {
     const { capabilities, status = 'ok' } = (0,http/* parseJsonFields */.Xy)(response.body);
     if (isOversized || !isStringArray(capabilities))
         return failed('malformed', { code: isOversized ? 'oversized-body' : 'invalid-body', body });
+    const lacking = capabilities.includes(capability) ? undefined : { capability };
     if (status !== 'ok') {
         const body = typeof status === 'string' ? status : JSON.stringify(status);
-        return failed('unhealthy', { code: 'unhealthy', body }, capabilities);
+        return failed('unhealthy', { code: 'unhealthy', body, ...lacking }, capabilities);
     }
-    if (!capabilities.includes(capability)) {
+    if (lacking) {
         const code = capabilities.includes(model/* HTFIFO */.Jz) ? 'missing-capability' : 'too-old';
-        return failed('missing-capability', { code, capability }, capabilities);
+        return failed('missing-capability', { code, ...lacking }, capabilities);
     }
     return { status: 'advertises', capabilities };
 }
@@ -4360,7 +4370,7 @@ function findProxy(url) {
 
 /***/ }),
 
-/***/ 7712:
+/***/ 2106:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -4369,8 +4379,6 @@ __nccwpck_require__.d(__webpack_exports__, {
   T: () => (/* binding */ advise)
 });
 
-// EXTERNAL MODULE: ./src/failure-kinds.ts
-var failure_kinds = __nccwpck_require__(9139);
 // EXTERNAL MODULE: ./src/policy/message-loss.ts
 var message_loss = __nccwpck_require__(4273);
 // EXTERNAL MODULE: ./src/report/advice-order.ts
@@ -4438,11 +4446,34 @@ var node_descriptions = __nccwpck_require__(9879);
 var node_remediations = __nccwpck_require__(7462);
 // EXTERNAL MODULE: ./src/report/messages/queue-states.ts + 1 modules
 var queue_states = __nccwpck_require__(581);
+// EXTERNAL MODULE: ./src/failure-kinds.ts
+var failure_kinds = __nccwpck_require__(9139);
 // EXTERNAL MODULE: ./src/report/text/numbers.ts
 var numbers = __nccwpck_require__(7450);
+;// CONCATENATED MODULE: ./src/report/messages/waiting.ts
+
+
+
+
+function explainRegression({ nodes }, context) {
+    const regressed = nodes.filter(({ hasRegressed }) => hasRegressed);
+    if (regressed.length === 0)
+        return [];
+    return [
+        `**${(0,names/* nameNodes */.db)(regressed)} lost the capability between two polls, so the gate stopped waiting.** Either the node was just rolled back, or the address is a load balancer, such as a Swarm ingress port or a NodePort. A load balancer can pass by chance, so check that ${(0,inputs_and_links/* input */.hF)(context, 'peers')} has each node's own address.`,
+    ];
+}
+function suggestWait({ outcome, nodes }, context) {
+    const { timeoutMs, waitMs } = context.inputs;
+    const hasOutage = nodes.some(({ failure }) => (0,failure_kinds/* kindOf */.I)(failure) === 'outage');
+    if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
+        return [];
+    return [
+        `**The gate polled only once.** ${(0,inputs_and_links/* input */.hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,inputs_and_links/* input */.hF)(context, 'wait', (0,numbers/* formatDuration */.a3)(timeoutMs))}.`,
+    ];
+}
+
 ;// CONCATENATED MODULE: ./src/report/advice-list.ts
-
-
 
 
 
@@ -4456,7 +4487,10 @@ var numbers = __nccwpck_require__(7450);
 
 function advise(verdict, context) {
     const failing = (0,advice_order/* sortFailing */.j)(verdict.nodes);
-    const first = adviseOnNodes(failing.filter(advice_order/* precedesUpgrades */.T), verdict, context);
+    const first = [
+        ...explainRegression(verdict, context),
+        ...adviseOnNodes(failing.filter(advice_order/* precedesUpgrades */.T), verdict, context),
+    ];
     const later = adviseOnNodes(failing.filter((node) => !(0,advice_order/* precedesUpgrades */.T)(node)), verdict, context);
     const messageLoss = warnAboutMessageLoss(verdict, context);
     const isUrgent = (0,message_loss/* findQueuesAtRisk */.Ou)(verdict).length > 0;
@@ -4494,15 +4528,6 @@ function adviseOnCluster({ clusterFailure }, context) {
     const { problem, remediation } = cluster_failures/* CLUSTER_MESSAGES */.O[clusterFailure.code];
     return [
         `**${(0,english/* upperFirst */.Zb)(problem())}.** ${(0,cluster_failures/* describeClusterFailure */.m)(clusterFailure)}. ${remediation(context)}`,
-    ];
-}
-function suggestWait({ outcome, nodes }, context) {
-    const { timeoutMs, waitMs } = context.inputs;
-    const hasOutage = nodes.some(({ failure }) => (0,failure_kinds/* kindOf */.I)(failure) === 'outage');
-    if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0)
-        return [];
-    return [
-        `**The gate polled only once.** ${(0,inputs_and_links/* input */.hF)(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${(0,inputs_and_links/* input */.hF)(context, 'wait', (0,numbers/* formatDuration */.a3)(timeoutMs))}.`,
     ];
 }
 
@@ -5273,8 +5298,8 @@ __nccwpck_require__.d(__webpack_exports__, {
   X: () => (/* binding */ describeVerdict)
 });
 
-// EXTERNAL MODULE: ./src/report/advice-list.ts + 1 modules
-var advice_list = __nccwpck_require__(7712);
+// EXTERNAL MODULE: ./src/report/advice-list.ts + 2 modules
+var advice_list = __nccwpck_require__(2106);
 // EXTERNAL MODULE: ./src/report/advice-order.ts
 var advice_order = __nccwpck_require__(4269);
 // EXTERNAL MODULE: ./src/report/messages/headline.ts

@@ -14,13 +14,20 @@ export interface History {
   memberLists: ReadonlyMap<string, Member[]>
   /** Each node's last health response from elastickv itself, by `keysOf`. */
   answers: ReadonlyMap<string, Health>
+  /** The URLs that were ready in the previous poll. */
+  readyUrls: ReadonlySet<string>
 }
 
 /** The history before the first poll. */
-export const NO_HISTORY: History = { memberLists: new Map(), answers: new Map() }
+export const NO_HISTORY: History = {
+  memberLists: new Map(),
+  answers: new Map(),
+  readyUrls: new Set(),
+}
 
 /** Adds to a probe result what earlier polls learned about the node. */
-export function recall({ memberLists, answers }: History, result: ProbeResult): Observation {
+export function recall(history: History, result: ProbeResult): Observation {
+  const { memberLists, answers, readyUrls } = history
   const { url, health, membership } = result
   const candidates = hasAnswered(result)
     ? [health]
@@ -30,6 +37,7 @@ export function recall({ memberLists, answers }: History, result: ProbeResult): 
     latestMembers:
       membership.members.length > 0 ? membership.members : (memberLists.get(url.href) ?? []),
     lastAnswer: candidates.find(({ failure }) => failure) ?? candidates[0],
+    hasRegressed: readyUrls.has(url.href) && health.failure?.capability !== undefined,
   }
 }
 
@@ -42,12 +50,13 @@ export function remember(
   const memberLists = new Map(history.memberLists)
   for (const { url, latestMembers } of probed) memberLists.set(url.href, latestMembers)
 
-  // If two names of one node disagree, the one that isn't ready is written last.
+  const ready = probed.filter(isReady)
   const notReady = required.filter((node) => hasAnswered(node) && !isReady(node))
   const answers = new Map(history.answers)
-  for (const node of [...probed.filter(isReady), ...notReady])
+  // If two names of one node disagree, the one that isn't ready is written last.
+  for (const node of [...ready, ...notReady])
     for (const key of keysOf(node)) answers.set(key, node.health)
-  return { memberLists, answers }
+  return { memberLists, answers, readyUrls: new Set(ready.map(({ url }) => url.href)) }
 }
 
 /** Between polls, a name can move to another address, and an address can get another name. */

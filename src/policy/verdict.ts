@@ -56,9 +56,14 @@ export function hasOnlyOutages(evaluation: Evaluation): boolean {
 export const isExcusable = (evaluation: Evaluation): boolean =>
   hasOnlyOutages(evaluation) && !evaluation.separateNodes
 
-/** Whether polling again could turn a failed verdict into a pass. */
+/**
+ * Whether polling again could turn a failed verdict into a trustworthy pass. An address that loses
+ * the capability may be a load balancer, through which some later poll would pass by chance.
+ */
 export const isWorthRetrying = (verdict: Verdict): boolean =>
-  verdict.outcome === 'failed' && !failureKinds(verdict).includes('limit')
+  verdict.outcome === 'failed' &&
+  !failureKinds(verdict).includes('limit') &&
+  !verdict.nodes.some(({ hasRegressed }) => hasRegressed)
 
 const failureKinds = ({ nodes, clusterFailure }: Evaluation): FailureKind[] =>
   [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => kindOf(one) ?? [])

@@ -28,13 +28,14 @@ export function parseHealth({ response, failure }: Exchange, capability: string)
   const { capabilities, status = 'ok' } = parseJsonFields(response.body)
   if (isOversized || !isStringArray(capabilities))
     return failed('malformed', { code: isOversized ? 'oversized-body' : 'invalid-body', body })
+  const lacking = capabilities.includes(capability) ? undefined : { capability }
   if (status !== 'ok') {
     const body = typeof status === 'string' ? status : JSON.stringify(status)
-    return failed('unhealthy', { code: 'unhealthy', body }, capabilities)
+    return failed('unhealthy', { code: 'unhealthy', body, ...lacking }, capabilities)
   }
-  if (!capabilities.includes(capability)) {
+  if (lacking) {
     const code = capabilities.includes(HTFIFO) ? 'missing-capability' : 'too-old'
-    return failed('missing-capability', { code, capability }, capabilities)
+    return failed('missing-capability', { code, ...lacking }, capabilities)
   }
   return { status: 'advertises', capabilities }
 }

@@ -1,4 +1,3 @@
-import { kindOf } from '../failure-kinds.ts'
 import type { Context, RequiredNode, Verdict } from '../model.ts'
 import { findQueuesAtRisk } from '../policy/message-loss.ts'
 import { precedesUpgrades, sortFailing } from './advice-order.ts'
@@ -8,15 +7,17 @@ import { warnAboutMessageLoss } from './messages/message-loss.ts'
 import { describeStates, detailOf } from './messages/node-descriptions.ts'
 import { needsDetail, REMEDIATIONS } from './messages/node-remediations.ts'
 import { explainQueues } from './messages/queue-states.ts'
+import { explainRegression, suggestWait } from './messages/waiting.ts'
 import { lowerFirst, upperFirst } from './text/english.ts'
-import { input } from './text/inputs-and-links.ts'
 import { nameNodes } from './text/names.ts'
-import { formatDuration } from './text/numbers.ts'
 
 /** Says what to do, in order. Each item names the nodes, their state, and one safe first step. */
 export function advise(verdict: Verdict, context: Context): string[] {
   const failing = sortFailing(verdict.nodes)
-  const first = adviseOnNodes(failing.filter(precedesUpgrades), verdict, context)
+  const first = [
+    ...explainRegression(verdict, context),
+    ...adviseOnNodes(failing.filter(precedesUpgrades), verdict, context),
+  ]
   const later = adviseOnNodes(
     failing.filter((node) => !precedesUpgrades(node)),
     verdict,
@@ -61,15 +62,5 @@ function adviseOnCluster({ clusterFailure }: Verdict, context: Context): string[
   const { problem, remediation } = CLUSTER_MESSAGES[clusterFailure.code]
   return [
     `**${upperFirst(problem())}.** ${describeClusterFailure(clusterFailure)}. ${remediation(context)}`,
-  ]
-}
-
-/** In most actions that wait, `timeout` is the total time, so a long one suggests a mix-up. */
-function suggestWait({ outcome, nodes }: Verdict, context: Context): string[] {
-  const { timeoutMs, waitMs } = context.inputs
-  const hasOutage = nodes.some(({ failure }) => kindOf(failure) === 'outage')
-  if (outcome !== 'failed' || !hasOutage || timeoutMs < 60_000 || waitMs > 0) return []
-  return [
-    `**The gate polled only once.** ${input(context, 'timeout')} limits a single probe. To keep polling while a node restarts, set ${input(context, 'wait', formatDuration(timeoutMs))}.`,
   ]
 }

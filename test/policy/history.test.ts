@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
+import { isWorthRetrying } from '../../src/policy/verdict.ts'
 import {
   DOWN,
   discovered,
   failing,
+  LACKS_NEXT,
   listed,
   membersAt,
   OLD,
@@ -78,4 +80,14 @@ test('in strict mode, a member list from an earlier poll does not satisfy the ch
   const polls = [reporting(['kv1'], [listed('kv1')]), [listed('kv1')]]
   const { nodes } = verdictAfter(polls, { mode: 'strict' })
   expect(nodes[0].failure.code).toBe('raft-unavailable')
+})
+
+test.each([
+  ['stops waiting', 'too old', [OLD]],
+  ['stops waiting', 'without another capability', [LACKS_NEXT]],
+  ['keeps waiting', 'unhealthy', [UNHEALTHY]],
+  ['keeps waiting', 'down, and then too old', [DOWN, OLD]],
+])('the gate %s after a node is ready and then %s', (action, _, states) => {
+  const polls = [{}, ...states].map((state) => three(state, DOWN))
+  expect(isWorthRetrying(verdictAfter(polls))).toBe(action === 'keeps waiting')
 })

@@ -1,4 +1,6 @@
 import { expect } from 'vitest'
+import { advise } from '../../src/report/advice-list.ts'
+import { contextOf } from '../builders/inputs.ts'
 import { startCluster } from '../fakes/cluster.ts'
 import { multiHostTest as test } from '../helpers/multi-host.ts'
 import { poll, statusesOf } from '../helpers/poll.ts'
@@ -54,4 +56,16 @@ test.concurrent('a node that was too old and went down is reported as such', asy
     code: 'down-after-not-ready',
     cause: { code: 'reset' },
   })
+})
+
+test.concurrent('the wait ends when an address goes from ready to too old', async () => {
+  const cluster = await startCluster(['ready', 'old'])
+  const changes = [{ n1: 'old', n2: 'ready' }, { n1: 'ready' }]
+  const onRetry = () => Object.assign(cluster.states, changes.shift())
+  const verdict = await poll({ ...cluster.inputs, peers: PEERS, wait: '10m' }, { onRetry })
+  expect([verdict.outcome, ...advise(verdict, contextOf())]).toEqual([
+    'failed',
+    expect.stringMatching(/127\.0\.0\.2.*stopped waiting.*rolled back.*load balancer.*own address/),
+    expect.stringContaining('is too old'),
+  ])
 })
