@@ -8,11 +8,19 @@ import { probeNode } from './probe/node.ts'
 import { QueueCheck } from './queue-check.ts'
 import { Wait } from './wait.ts'
 
+/** Follows the polls of a run. */
+export interface PollListener {
+  /** Takes each poll as soon as its probes have finished, as a failure: nothing is decided yet. */
+  onProbed?(poll: Verdict): void
+  /** Takes each poll after which the run keeps waiting. */
+  onRetry?(poll: Verdict): void
+}
+
 /** Polls the cluster until the gate passes or `wait` runs out, and returns the last poll's verdict. */
 export async function pollCluster(
   inputs: Inputs,
   network: Network,
-  onRetry?: (verdict: Verdict) => void,
+  listener: PollListener = {},
 ): Promise<Verdict> {
   configureDns(inputs.peers.length, inputs.timeoutMs)
   const wait = new Wait(inputs.waitMs)
@@ -22,12 +30,13 @@ export async function pollCluster(
     const probed = await probeCluster(inputs, network, history)
     const evaluation = evaluate(probed, inputs.raft.mode)
     history = remember(history, probed, evaluation.nodes)
+    listener.onProbed?.(queues.showUndecided(evaluation))
 
     const verdict = decide(evaluation, await queues.confirm(evaluation))
     if (!isWorthRetrying(verdict) || wait.isOver) return queues.show(verdict)
 
     const shown = await queues.showWhileWaiting(verdict, wait.leftMs)
-    onRetry?.(shown)
+    listener.onRetry?.(shown)
     await wait.untilNextPoll()
   }
 }

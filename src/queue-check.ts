@@ -3,6 +3,7 @@ import {
   type ClusterNode,
   type Evaluation,
   type Inputs,
+  isDefinite,
   isReady,
   type Queue,
   type Verdict,
@@ -48,6 +49,13 @@ export class QueueCheck {
     if (!isExcusable(verdict) && !hasAnswers)
       await this.#preview(verdict, Math.min(this.#inputs.timeoutMs, leftMs))
     return addQueueStates(verdict, this.#history)
+  }
+
+  /** Returns what a run shows if it is canceled before this poll's lookup ends. */
+  showUndecided(evaluation: Evaluation): Verdict {
+    const poll = addQueueStates({ ...evaluation, outcome: 'failed', queues: [] }, this.#history)
+    // The reason why an earlier lookup failed may no longer apply.
+    return { ...evaluation, outcome: 'failed', queues: poll.queues.filter(isDefinite) }
   }
 
   async #preview(evaluation: Evaluation, timeoutMs: number): Promise<void> {

@@ -4,6 +4,7 @@ import { text } from 'node:stream/consumers'
 import { test } from 'vitest'
 import { FakeCanaryCluster } from './fakes/canary-cluster.ts'
 import { startCluster } from './fakes/cluster.ts'
+import { startLookupCluster } from './fakes/lookup-cluster.ts'
 import { runAction } from './fakes/runner.ts'
 import { formatRun } from './helpers/format-run.ts'
 import { preload } from './helpers/preload.ts'
@@ -35,6 +36,27 @@ test.concurrent('a canceled run shows its last finished poll', async ({ expect }
   expect(run.signal).toBe('SIGINT')
   await expect(formatRun(run, cluster)).toMatchFileSnapshot('snapshots/gate-canceled.md')
 })
+
+test.concurrent.for([
+  ['old', 'legacy'],
+  ['ready', 'advertises'],
+])(
+  'a run canceled during its first lookup fails, and shows a node that is %s',
+  async ([state, status], { expect }) => {
+    const cluster = await startLookupCluster(['ready', state], { host })
+    const inputs = { ...cluster.inputs, queues: 'orders.fifo', timeout: '10m' }
+    const run = await runAction('.', inputs, {}, (child) => {
+      cluster.intercept = () => {
+        child.kill('SIGINT')
+        return NEVER
+      }
+    })
+    expect(run).toMatchObject({ signal: 'SIGINT', outputs: { 'all-advertise': 'false' } })
+    expect(JSON.parse(run.outputs.report)).toMatchObject([{ status: 'advertises' }, { status }])
+    expect(run.log).toMatch(/^::error title=Failed.*canceled. Last poll/m)
+    expect(run.summary).not.toMatch(/After a fix|Passed/)
+  },
+)
 
 test.concurrent.for([
   ['.', INITIAL_OUTPUTS],

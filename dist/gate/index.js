@@ -587,12 +587,12 @@ await (0,_lifecycle_js__WEBPACK_IMPORTED_MODULE_2__/* .runLifecycle */ .C)(invoc
     const context = (0,_inputs_context_js__WEBPACK_IMPORTED_MODULE_8__/* .readContext */ .y)(inputs, invocation);
     const progress = (0,_output_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .trackProgress */ .Z)(context, publisher.log);
     onCancel(() => {
-        const lastPoll = progress.lastFailedPoll();
+        const lastPoll = progress.lastPoll();
         return (0,_output_result_js__WEBPACK_IMPORTED_MODULE_4__/* .toGateResult */ .Q)((0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__/* .describeCancellation */ .v)(lastPoll, context, progress.stop()), inputs, lastPoll);
     });
     const network = { connect: await (0,_probe_transport_js__WEBPACK_IMPORTED_MODULE_6__/* .loadTransport */ .s)(), trace: publisher.trace };
-    const verdict = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_5__/* .pollCluster */ .C)(inputs, network, progress.onRetry);
-    return (0,_output_result_js__WEBPACK_IMPORTED_MODULE_4__/* .toGateResult */ .Q)((0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__/* .describeVerdict */ .X)(verdict, context, progress.stop(verdict)), inputs, verdict);
+    const verdict = await (0,_poll_js__WEBPACK_IMPORTED_MODULE_5__/* .pollCluster */ .C)(inputs, network, progress);
+    return (0,_output_result_js__WEBPACK_IMPORTED_MODULE_4__/* .toGateResult */ .Q)((0,_report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__/* .describeVerdict */ .X)(verdict, context, progress.stop()), inputs, verdict);
 });
 
 __webpack_async_result__();
@@ -1501,7 +1501,7 @@ function trackProgress(context, log) {
     const timeLeft = () => `${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(Math.max(0, waitMs - elapsedMs()))} left`;
     const stamp = (text) => `[${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatSeconds */ .Xo)(elapsedMs())}] ${text}`;
     let states;
-    let lastFailedPoll;
+    let lastPoll;
     let status = 'first poll in progress';
     let entries = [];
     let entryCount = 0;
@@ -1514,18 +1514,21 @@ function trackProgress(context, log) {
         log.write(stamp(`Still waiting, ${timeLeft()}: ${status}`));
     }
     const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined;
-    function onRetry(verdict) {
-        lastFailedPoll = verdict;
-        status = (0,_report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__/* .summarize */ .e)(verdict, capability);
+    function onProbed(poll) {
+        lastPoll = poll;
+    }
+    function onRetry(poll) {
+        lastPoll = poll;
+        status = (0,_report_messages_headline_js__WEBPACK_IMPORTED_MODULE_2__/* .summarize */ .e)(poll, capability);
         if (!states) {
             log.write(`Waiting up to ${(0,_report_text_numbers_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}: ${status}`);
-            log.write(`${(0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .toNumberedList */ .SO)((0,_report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .T)(verdict, context))}\n`);
+            log.write(`${(0,_report_text_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .toNumberedList */ .SO)((0,_report_advice_list_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .T)(poll, context))}\n`);
         }
-        logChanges(verdict);
+        logChanges(poll);
         tick();
     }
-    function logChanges(verdict) {
-        const current = collectStates(verdict);
+    function logChanges(poll) {
+        const current = collectStates(poll);
         const changes = describeChanges(states, current).map(stamp);
         for (const change of changes)
             log.write(change);
@@ -1533,19 +1536,18 @@ function trackProgress(context, log) {
         entryCount += changes.length;
         states = current;
     }
-    function stop(verdict) {
+    function stop() {
         clearInterval(ticker);
         log.setStatusLine('');
-        if (!states)
+        if (!states || !lastPoll)
             return undefined;
-        if (verdict)
-            logChanges(verdict);
+        logChanges(lastPoll);
         log.write('');
         const omittedCount = entryCount - entries.length;
         const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : [];
         return { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] };
     }
-    return { onRetry, lastFailedPoll: () => lastFailedPoll, stop };
+    return { onProbed, onRetry, lastPoll: () => lastPoll, stop };
 }
 function collectStates({ nodes, clusterFailure }) {
     const states = new Map();
@@ -3834,6 +3836,10 @@ class QueueCheck {
             await this.#preview(verdict, Math.min(this.#inputs.timeoutMs, leftMs));
         return addQueueStates(verdict, this.#history);
     }
+    showUndecided(evaluation) {
+        const poll = addQueueStates({ ...evaluation, outcome: 'failed', queues: [] }, this.#history);
+        return { ...evaluation, outcome: 'failed', queues: poll.queues.filter(model/* isDefinite */.Nc) };
+    }
     async #preview(evaluation, timeoutMs) {
         this.#record(await lookUpOnce(evaluation, { ...this.#inputs, timeoutMs }, this.#network));
     }
@@ -3897,7 +3903,7 @@ class Wait {
 
 
 
-async function pollCluster(inputs, network, onRetry) {
+async function pollCluster(inputs, network, listener = {}) {
     (0,dns/* configureDns */._j)(inputs.peers.length, inputs.timeoutMs);
     const wait = new Wait(inputs.waitMs);
     const queues = new QueueCheck(inputs, network);
@@ -3906,11 +3912,12 @@ async function pollCluster(inputs, network, onRetry) {
         const probed = await probeCluster(inputs, network, history);
         const evaluation = (0,policy_verdict/* evaluate */._3)(probed, inputs.raft.mode);
         history = (0,policy_history/* remember */.kY)(history, probed, evaluation.nodes);
+        listener.onProbed?.(queues.showUndecided(evaluation));
         const verdict = (0,policy_verdict/* decide */.LD)(evaluation, await queues.confirm(evaluation));
         if (!(0,policy_verdict/* isWorthRetrying */.J0)(verdict) || wait.isOver)
             return queues.show(verdict);
         const shown = await queues.showWhileWaiting(verdict, wait.leftMs);
-        onRetry?.(shown);
+        listener.onRetry?.(shown);
         await wait.untilNextPoll();
     }
 }
@@ -5092,6 +5099,7 @@ function explainLookup(queue, verdict, context) {
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   Uc: () => (/* binding */ describeError),
 /* harmony export */   "if": () => (/* binding */ HOW_TO_RERUN),
+/* harmony export */   jb: () => (/* binding */ CANCELED_AFTER_POLL),
 /* harmony export */   lX: () => (/* binding */ TRUNCATION_NOTICE),
 /* harmony export */   wS: () => (/* binding */ CANCELED)
 /* harmony export */ });
@@ -5106,6 +5114,7 @@ const CANCELED = {
     headline: 'Failed: the run was canceled',
     advice: ['No poll had finished, so there is no result to show.'],
 };
+const CANCELED_AFTER_POLL = 'The run was canceled, so it fails whatever the nodes answered.';
 function describeError(error, { isCli }) {
     if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .InputError */ .dz)
         return {
@@ -5455,6 +5464,7 @@ function describeCancellation(lastPoll, context, timeline) {
     return {
         ...describeVerdict(lastPoll, context, timeline),
         headline: `${run_errors/* CANCELED */.wS.headline}. Last poll: ${(0,headline/* summarize */.e)(lastPoll, context.inputs.capability)}`,
+        closing: run_errors/* CANCELED_AFTER_POLL */.jb,
     };
 }
 

@@ -23,14 +23,14 @@ await runLifecycle(invocation, async ({ publisher, onCancel, deferInterruptions 
   const context = { ...readContext(inputs, invocation), inputs }
   const progress = trackProgress(context, publisher.log)
   onCancel(() => ({
-    report: describeCancellation(progress.lastFailedPoll(), context, progress.stop()),
+    report: describeCancellation(progress.lastPoll(), context, progress.stop()),
   }))
 
   const leaderDeadline = performance.now() + inputs.waitMs
   // Like the canary's own calls, its gate bypasses the runner's proxy.
   const network = { connect: connectDirectly, trace: publisher.trace }
-  const gate = await pollCluster(inputs, network, progress.onRetry)
-  const timeline = progress.stop(gate)
+  const gate = await pollCluster(inputs, network, progress)
+  const timeline = progress.stop()
   if (gate.outcome !== 'passed') return { report: describeVerdict(gate, context, timeline) }
 
   publisher.log.write(toLogEntry(toGateRow(gate, inputs)))

@@ -16,12 +16,14 @@ const MAX_TIMELINE_ENTRIES = 100
 
 /** Follows a run that has to wait. A run that ends with its first poll logs nothing here. */
 export interface Progress {
+  /** Takes each poll as soon as its probes have finished. */
+  onProbed(poll: Verdict): void
   /** Takes each poll after which the run keeps waiting. */
-  onRetry(verdict: Verdict): void
-  /** The last poll after which the run kept waiting. */
-  lastFailedPoll(): Verdict | undefined
-  /** Ends the progress log with the final poll. Returns the latest state changes, if the run waited. */
-  stop(verdict?: Verdict): Timeline | undefined
+  onRetry(poll: Verdict): void
+  /** The last poll whose probes have finished. */
+  lastPoll(): Verdict | undefined
+  /** Ends the progress log. Returns the most recent state changes, if the run had to wait. */
+  stop(): Timeline | undefined
 }
 
 /** Logs the advice once, each state change, a heartbeat, and on a terminal a live status line. */
@@ -33,7 +35,7 @@ export function trackProgress(context: Context, log: Log): Progress {
   const stamp = (text: string) => `[${formatSeconds(elapsedMs())}] ${text}`
 
   let states: States | undefined
-  let lastFailedPoll: Verdict | undefined
+  let lastPoll: Verdict | undefined
   let status = 'first poll in progress'
   let entries: string[] = []
   let entryCount = 0
@@ -47,19 +49,23 @@ export function trackProgress(context: Context, log: Log): Progress {
   }
   const ticker = waitMs > 0 ? setInterval(tick, 1_000).unref() : undefined
 
-  function onRetry(verdict: Verdict) {
-    lastFailedPoll = verdict
-    status = summarize(verdict, capability)
+  function onProbed(poll: Verdict) {
+    lastPoll = poll
+  }
+
+  function onRetry(poll: Verdict) {
+    lastPoll = poll
+    status = summarize(poll, capability)
     if (!states) {
       log.write(`Waiting up to ${formatDuration(waitMs)}: ${status}`)
-      log.write(`${toNumberedList(advise(verdict, context))}\n`)
+      log.write(`${toNumberedList(advise(poll, context))}\n`)
     }
-    logChanges(verdict)
+    logChanges(poll)
     tick()
   }
 
-  function logChanges(verdict: Verdict) {
-    const current = collectStates(verdict)
+  function logChanges(poll: Verdict) {
+    const current = collectStates(poll)
     const changes = describeChanges(states, current).map(stamp)
     for (const change of changes) log.write(change)
     entries = [...entries, ...changes].slice(-MAX_TIMELINE_ENTRIES)
@@ -67,18 +73,18 @@ export function trackProgress(context: Context, log: Log): Progress {
     states = current
   }
 
-  function stop(verdict?: Verdict): Timeline | undefined {
+  function stop(): Timeline | undefined {
     clearInterval(ticker)
     log.setStatusLine('')
-    if (!states) return undefined
-    if (verdict) logChanges(verdict)
+    if (!states || !lastPoll) return undefined
+    logChanges(lastPoll)
     log.write('')
 
     const omittedCount = entryCount - entries.length
     const omitted = omittedCount > 0 ? [`The log has ${omittedCount} earlier changes.`] : []
     return { elapsedMs: elapsedMs(), entries: [...omitted, ...entries] }
   }
-  return { onRetry, lastFailedPoll: () => lastFailedPoll, stop }
+  return { onProbed, onRetry, lastPoll: () => lastPoll, stop }
 }
 
 /** The name and state of each node by URL, and of the cluster while its membership check fails. */

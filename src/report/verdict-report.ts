@@ -4,7 +4,7 @@ import { sortFailing } from './advice-order.ts'
 import { summarize, writeHeadline } from './messages/headline.ts'
 import { describeMembership, describeScope, warnAboutPeers } from './messages/membership.ts'
 import { describeQueues, warnAboutQueues } from './messages/queue-states.ts'
-import { CANCELED, HOW_TO_RERUN } from './messages/run-errors.ts'
+import { CANCELED, CANCELED_AFTER_POLL, HOW_TO_RERUN } from './messages/run-errors.ts'
 import { toRow } from './node-table.ts'
 import type { Report, Timeline, Tone } from './report.ts'
 import { formatDuration } from './text/numbers.ts'
@@ -41,7 +41,7 @@ export function describeVerdict(verdict: Verdict, context: Context, timeline?: T
   }
 }
 
-/** Builds the report of a canceled run, from its last finished poll if there was one. */
+/** Builds the report of a canceled run, from the last poll whose probes had finished. */
 export function describeCancellation(
   lastPoll: Verdict | undefined,
   context: Context,
@@ -51,5 +51,6 @@ export function describeCancellation(
   return {
     ...describeVerdict(lastPoll, context, timeline),
     headline: `${CANCELED.headline}. Last poll: ${summarize(lastPoll, context.inputs.capability)}`,
+    closing: CANCELED_AFTER_POLL,
   }
 }

@@ -12,7 +12,7 @@ import { startFirewall } from '../fakes/firewall.ts'
 export function poll(values, { bestEffort = false, connect = connectDirectly, onRetry } = {}) {
   const inputs = inputsOf({ timeout: '20s', 'raft-port': 'none', ...values })
   if (bestEffort) inputs.raft = { ...inputs.raft, mode: 'best-effort' }
-  return pollCluster(inputs, { connect }, onRetry)
+  return pollCluster(inputs, { connect }, { onRetry })
 }
 
 /** Each node's name and status, as in the `report` output. */

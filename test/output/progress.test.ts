@@ -16,7 +16,8 @@ function follow(polls, intervalMs) {
     progress.onRetry(verdictOf(nodes))
     vi.advanceTimersByTime(intervalMs)
   }
-  const timeline = progress.stop(verdictOf(polls.at(-1)))
+  progress.onProbed(verdictOf(polls.at(-1)))
+  const timeline = progress.stop()
   vi.advanceTimersByTime(120_000)
   return { log: stream.text, timeline }
 }

@@ -17,6 +17,9 @@ export const CANCELED: Report = {
   advice: ['No poll had finished, so there is no result to show.'],
 }
 
+/** Closes the report of a run that was canceled with a poll to show. */
+export const CANCELED_AFTER_POLL = 'The run was canceled, so it fails whatever the nodes answered.'
+
 /** Builds the report of an error that ended the run. */
 export function describeError(error: unknown, { isCli }: Invocation): Report {
   if (error instanceof InputError)
