@@ -1,17 +1,8 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { InputError } from '../../src/model.ts'
 import { inputsOf } from '../builders/inputs.ts'
-
-const CASES = 1_000
-
-/** A seeded Lehmer generator. */
-function createPicker(seed) {
-  let state = seed
-  return (choices) => {
-    state = (state * 48_271) % 2_147_483_647
-    return choices[state % choices.length]
-  }
-}
+import { forAll } from '../helpers/property.ts'
 
 /** Ways to write node n, each with the URL it stands for. */
 const NODES = [
@@ -56,42 +47,43 @@ const ENCODINGS = [
   (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}\r\n`,
 ]
 
-function* generate(seed) {
-  const pick = createPicker(seed)
-  for (let count = 0; count < CASES; count++) {
-    const nodes = Array.from({ length: pick([1, 2, 3, 5, 8]) }, (_, n) => pick(NODES)(n + 1))
-    const [[format, isGapVisible], encode] = [pick(FORMS), pick(ENCODINGS)]
-    yield {
-      nodes,
-      isGapVisible,
-      write: (items) => encode(format(items)),
-      gap: pick([...nodes.keys()]),
-    }
+const forAllLists = forAll(
+  fc
+    .tuple(
+      fc.array(fc.constantFrom(...NODES), { minLength: 1, maxLength: 8 }),
+      fc.constantFrom(...FORMS),
+      fc.constantFrom(...ENCODINGS),
+      fc.nat(),
+    )
+    .map(([writers, [format, isGapVisible], encode, position]) => {
+      const nodes = writers.map((write, n) => write(n + 1))
+      const items = nodes.map(([item]) => item)
+      const gap = position % items.length
+      return {
+        text: encode(format(items)),
+        urls: nodes.map(([, url]) => url),
+        textWithGap: encode(format(items.with(gap, ''))),
+        isGapVisible: isGapVisible(gap, items.length),
+      }
+    }),
+)
+
+test('every form of a list gives the same nodes', () =>
+  forAllLists(({ text, urls }) => {
+    const { peers, warnings } = inputsOf({ peers: text })
+    expect([peers.map(({ url }) => url.href), warnings]).toEqual([urls, []])
+  }))
+
+function isNoticed(peers) {
+  try {
+    return inputsOf({ peers }).warnings.length > 0
+  } catch (error) {
+    return error instanceof InputError
   }
 }
 
-test('every form of a list gives the same nodes', () => {
-  for (const { nodes, write } of generate(1)) {
-    const text = write(nodes.map(([item]) => item))
-    const { peers, warnings } = inputsOf({ peers: text })
-    expect([peers.map(({ url }) => url.href), warnings], text).toEqual([
-      nodes.map(([, url]) => url),
-      [],
-    ])
-  }
-})
-
-test('a blank item is an error or a warning wherever it is visible', () => {
-  const isNoticed = (peers) => {
-    try {
-      return inputsOf({ peers }).warnings.length > 0
-    } catch (error) {
-      return error instanceof InputError
-    }
-  }
-  const texts = [...generate(2)]
-    .filter(({ nodes, gap, isGapVisible }) => isGapVisible(gap, nodes.length))
-    .map(({ nodes, gap, write }) => write(nodes.map(([item]) => item).with(gap, '')))
-  expect(texts.length).toBeGreaterThan(CASES / 2)
-  expect(texts.filter((text) => !isNoticed(text))).toEqual([])
-})
+test('a blank item is an error or a warning wherever it is visible', () =>
+  forAllLists(({ textWithGap, isGapVisible }, given) => {
+    given(isGapVisible)
+    expect(textWithGap).toSatisfy(isNoticed)
+  }))

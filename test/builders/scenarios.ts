@@ -1,0 +1,71 @@
+import fc from 'fast-check'
+
+/** What a node does with a health probe in each state: a status and a body, or a failure. */
+export const HEALTH = {
+  ready: [200, '{"status":"ok","capabilities":["htfifo","next"]}'],
+  onlyHtfifo: [200, '{"status":"ok","capabilities":["htfifo"]}'],
+  onlyNext: [200, '{"status":"ok","capabilities":["next"]}'],
+  empty: [200, '{"status":"ok","capabilities":[]}'],
+  legacy: [200, 'ok'],
+  unhealthy: [200, '{"status":"starting","capabilities":["htfifo","next"]}'],
+  unhealthyAndOld: [200, '{"status":"starting","capabilities":[]}'],
+  otherService: [200, '<html>'],
+  badGateway: [502, 'Bad Gateway'],
+  refused: { code: 'refused' },
+  reset: { code: 'reset' },
+  frozen: { code: 'response-timeout', timeoutMs: 3_000 },
+  noRoute: { code: 'connect-failed', error: 'connect EHOSTUNREACH' },
+}
+
+/** What a node does with a queue lookup. */
+export const LOOKUPS = {
+  partitioned: [200, '{"Attributes":{"PartitionCount":"4"}}'],
+  ordinary: [200, '{"Attributes":{}}'],
+  missing: [400, '{"message":"queue does not exist"}'],
+  wrongKey: [403, '{"__type":"InvalidClientTokenId"}'],
+  forbidden: [403, 'Forbidden'],
+  throttled: [429, 'slow down'],
+  noLeader: [503, '{"message":"no raft leader currently available"}'],
+  timeout: { code: 'response-timeout', timeoutMs: 3_000 },
+}
+
+/** The first value half of the time or more, because most features are usually off. */
+const usually = (value, ...others) =>
+  fc.oneof({ weight: 2, arbitrary: fc.constant(value) }, fc.constantFrom(...others))
+
+const node = fc.record({
+  isListed: usually(true, true, false),
+  listedBy: fc.constantFrom('name', 'address'),
+  hasAlias: usually(false, false, true),
+  /** Whether it was rebuilt as a single-node cluster, while the others still list it. */
+  isRebuilt: fc.nat(24).map((number) => number === 12),
+})
+
+/** An index into the nodes, which wraps around. */
+const index = fc.nat(6)
+
+/** What differs in one poll from a cluster whose nodes are ready and whose queues exist. */
+const poll = fc.record({
+  states: fc.array(fc.tuple(index, fc.constantFrom(...Object.keys(HEALTH))), { maxLength: 3 }),
+  closedRaftPorts: fc.array(index, { maxLength: 2 }),
+  lookups: fc.array(fc.tuple(index, fc.nat(1), fc.constantFrom(...Object.keys(LOOKUPS))), {
+    maxLength: 3,
+  }),
+})
+
+/** One or two clusters of up to seven nodes in all, the gate's inputs, and up to four polls. */
+export const scenarios = fc.record({
+  nodes: fc.array(node, { minLength: 1, maxLength: 7 }),
+  /** The nodes from this index on form a second cluster, with the same Raft IDs. */
+  secondClusterFrom: usually(7, 1, 2, 3),
+  /** How members are reported. Container names don't resolve on the runner. */
+  memberHosts: fc.constantFrom('name', 'address', 'container'),
+  network: usually('10.0.0', '127.0.0'),
+  areRaftPortsOpen: fc.boolean(),
+  raftPort: usually('', '50051', 'none'),
+  capability: usually('htfifo', 'next'),
+  queues: fc.constantFrom([], ['a.fifo'], ['a.fifo', 'b.fifo']),
+  /** Another order for `peers`, which has at most 14 entries. */
+  shuffle: fc.shuffledSubarray([...Array(14).keys()], { minLength: 14 }),
+  polls: fc.array(poll, { minLength: 1, maxLength: 4 }),
+})
