@@ -31,6 +31,7 @@ const NODE_FAILURE_KINDS = {
   'down-behind-proxy': 'outage', // A `proxy-upstream-error`, while other nodes answer through it.
   'not-a-member': 'outage',
 
+  'connect-blocked': 'configuration', // By the runner's own firewall or routing table.
   'multiple-addresses': 'configuration',
   'dns-error': 'configuration',
   'member-dns-error': 'configuration',

@@ -263,7 +263,8 @@ export interface RequestTrace {
 export interface Context {
   inputs: Inputs
   isCli: boolean
-  runbookUrl: string
+  /** Where this repository's pages are, without a trailing slash. */
+  docsUrl: string
   /** The runner's `no_proxy` entries. */
   noProxy: string[]
 }

@@ -27199,6 +27199,7 @@ const NODE_FAILURE_KINDS = {
     'server-error': 'outage',
     'down-behind-proxy': 'outage',
     'not-a-member': 'outage',
+    'connect-blocked': 'configuration',
     'multiple-addresses': 'configuration',
     'dns-error': 'configuration',
     'member-dns-error': 'configuration',
@@ -27265,7 +27266,7 @@ function readContext(inputs, { isCli }) {
         ? `${GITHUB_SERVER_URL}/${GITHUB_ACTION_REPOSITORY}`
         : 'https://github.com/your-org/htfifo-gate';
     const noProxy = (no_proxy || NO_PROXY || '').split(',').filter(Boolean);
-    return { inputs, isCli, runbookUrl: `${repository}/blob/v1/RUNBOOK.md`, noProxy };
+    return { inputs, isCli, docsUrl: `${repository}/blob/v1`, noProxy };
 }
 
 
@@ -27425,7 +27426,7 @@ function toJsonDocument(report, verdict, inputs) {
 }
 function listNodes({ nodes, clusterFailure }, shouldQuote) {
     const sharedFailure = nodes.every(model/* isReady */.i_) ? clusterFailure : undefined;
-    const clusterDetail = sharedFailure ? (0,cluster_failures/* describeClusterFailure */.m)(sharedFailure, 3) : '';
+    const clusterDetail = sharedFailure ? (0,cluster_failures/* describeClusterFailure */.mY)(sharedFailure, 3) : '';
     return nodes.map((node) => {
         const { name, raftId, url, health, failure, latencyMs } = node;
         const detail = failure ? (0,node_descriptions/* describeFailure */.Ic)(failure, node, shouldQuote) : clusterDetail;
@@ -27904,7 +27905,7 @@ function collectStates({ nodes, clusterFailure }) {
             stateWhenRemoved: 'No longer required',
         });
     if (clusterFailure) {
-        const state = `Failed (${_report_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem()})`;
+        const state = `Failed (${_report_messages_cluster_failures_js__WEBPACK_IMPORTED_MODULE_1__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem()})`;
         states.set('cluster', {
             name: 'Membership check',
             state,
@@ -27927,6 +27928,68 @@ function describeChanges(before, after) {
             changes.push(`${name}: ${state} → ${stateWhenRemoved}`);
     return changes;
 }
+
+
+/***/ }),
+
+/***/ 1307:
+/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   o: () => (/* binding */ isCutOff),
+/* harmony export */   s: () => (/* binding */ createDiagnosis)
+/* harmony export */ });
+/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(182);
+/* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2266);
+/* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5446);
+
+
+
+
+const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout']);
+function createDiagnosis(required, cluster) {
+    const { members, hosts } = cluster;
+    const nodeCount = (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .findDistinct */ .cG)(required).length;
+    const isStandalone = nodeCount === 1 && members.length < 2;
+    const haveAllRefused = nodeCount > 1 && required.every(({ health }) => health.failure?.code === 'refused');
+    const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has((0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(node)));
+    const workingProxies = new Set(required
+        .filter(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .hasAnswered */ .uG)
+        .map(({ proxy }) => proxy)
+        .filter(Boolean));
+    const isNotAMember = (node) => isAnyPeerAMember &&
+        node.resolvedAddress !== undefined &&
+        !(0,_model_js__WEBPACK_IMPORTED_MODULE_1__/* .isBehindReverseProxy */ .jI)(node) &&
+        !hosts.has(node.resolvedAddress);
+    const refine = (node, failure) => {
+        const { code } = failure;
+        const isTunnel = node.name !== '' && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .isLoopback */ .U9)(node);
+        if (code === 'too-old' && isStandalone && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .isLoopback */ .U9)(node))
+            return { ...failure, code: 'too-old-image' };
+        if (code === 'dns-error' && !node.isListed)
+            return { ...failure, code: 'member-dns-error' };
+        if (code === 'refused' && node.membership.members.length > 0)
+            return { code: 'sqs-port-closed' };
+        if (code === 'refused' && isTunnel)
+            return { code: 'tunnel-refused' };
+        if (code === 'reset' && isTunnel)
+            return { code: 'tunnel-reset' };
+        if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
+            return { ...failure, code: 'down-behind-proxy' };
+        if (NO_RESPONSE.has(code) && isNotAMember(node))
+            return { code: 'not-a-member', members, cause: failure };
+        return haveAllRefused ? { code: 'all-refused' } : failure;
+    };
+    return (node, failure) => {
+        const refined = refine(node, failure);
+        const wasNotReady = (0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .reportsNotReady */ .IT)(node) && (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(refined) === 'outage';
+        return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined;
+    };
+}
+const isCutOff = ({ nodes }) => nodes.length > 0 &&
+    nodes.every(({ failure, membership }) => (failure?.code === 'connect-failed' || failure?.code === 'connect-blocked') &&
+        membership.members.length === 0);
 
 
 /***/ }),
@@ -28193,7 +28256,7 @@ const isRejected = (queue) => queue.state === 'unauthorized' || (queue.state ===
 
 /***/ }),
 
-/***/ 5637:
+/***/ 6197:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -28208,58 +28271,12 @@ __nccwpck_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/failure-kinds.ts
 var failure_kinds = __nccwpck_require__(9139);
+// EXTERNAL MODULE: ./src/policy/diagnosis.ts
+var diagnosis = __nccwpck_require__(1307);
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/policy/history.ts
-var policy_history = __nccwpck_require__(2266);
 // EXTERNAL MODULE: ./src/policy/identity.ts
 var identity = __nccwpck_require__(5446);
-;// CONCATENATED MODULE: ./src/policy/diagnosis.ts
-
-
-
-
-const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout']);
-function createDiagnosis(required, cluster) {
-    const { members, hosts } = cluster;
-    const nodeCount = (0,identity/* findDistinct */.cG)(required).length;
-    const isStandalone = nodeCount === 1 && members.length < 2;
-    const haveAllRefused = nodeCount > 1 && required.every(({ health }) => health.failure?.code === 'refused');
-    const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has((0,identity/* hostOf */.w4)(node)));
-    const workingProxies = new Set(required
-        .filter(model/* hasAnswered */.uG)
-        .map(({ proxy }) => proxy)
-        .filter(Boolean));
-    const isNotAMember = (node) => isAnyPeerAMember &&
-        node.resolvedAddress !== undefined &&
-        !(0,model/* isBehindReverseProxy */.jI)(node) &&
-        !hosts.has(node.resolvedAddress);
-    const refine = (node, failure) => {
-        const { code } = failure;
-        const isTunnel = node.name !== '' && (0,identity/* isLoopback */.U9)(node);
-        if (code === 'too-old' && isStandalone && (0,identity/* isLoopback */.U9)(node))
-            return { ...failure, code: 'too-old-image' };
-        if (code === 'dns-error' && !node.isListed)
-            return { ...failure, code: 'member-dns-error' };
-        if (code === 'refused' && node.membership.members.length > 0)
-            return { code: 'sqs-port-closed' };
-        if (code === 'refused' && isTunnel)
-            return { code: 'tunnel-refused' };
-        if (code === 'reset' && isTunnel)
-            return { code: 'tunnel-reset' };
-        if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
-            return { ...failure, code: 'down-behind-proxy' };
-        if (NO_RESPONSE.has(code) && isNotAMember(node))
-            return { code: 'not-a-member', members, cause: failure };
-        return haveAllRefused ? { code: 'all-refused' } : failure;
-    };
-    return (node, failure) => {
-        const refined = refine(node, failure);
-        const wasNotReady = (0,policy_history/* reportsNotReady */.IT)(node) && (0,failure_kinds/* kindOf */.I)(refined) === 'outage';
-        return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined;
-    };
-}
-
 ;// CONCATENATED MODULE: ./src/policy/membership/agreement.ts
 
 
@@ -28341,6 +28358,8 @@ function findUnmatchedMembers(nodes, { members, hostsById }) {
 
 // EXTERNAL MODULE: ./src/policy/membership/discovery.ts
 var membership_discovery = __nccwpck_require__(3385);
+// EXTERNAL MODULE: ./src/policy/history.ts
+var policy_history = __nccwpck_require__(2266);
 ;// CONCATENATED MODULE: ./src/policy/membership/discovery-status.ts
 
 
@@ -28414,7 +28433,7 @@ function evaluate(probed, mode) {
     const listed = probed.filter(({ isListed }) => isListed);
     const membership = checkMembership(probed, mode);
     const required = [...listed, ...membership.unlisted];
-    const diagnose = createDiagnosis(required, membership.cluster);
+    const diagnose = (0,diagnosis/* createDiagnosis */.s)(required, membership.cluster);
     const nodes = required.map((node) => {
         const healthFailure = node.health.failure && diagnose(node, node.health.failure);
         const failure = outrank(healthFailure, membership.failureOf(node));
@@ -28460,8 +28479,8 @@ var model = __nccwpck_require__(182);
 var policy_history = __nccwpck_require__(2266);
 // EXTERNAL MODULE: ./src/policy/membership/discovery.ts
 var discovery = __nccwpck_require__(3385);
-// EXTERNAL MODULE: ./src/policy/verdict.ts + 6 modules
-var policy_verdict = __nccwpck_require__(5637);
+// EXTERNAL MODULE: ./src/policy/verdict.ts + 5 modules
+var policy_verdict = __nccwpck_require__(6197);
 // EXTERNAL MODULE: ./src/probe/dns.ts + 1 modules
 var dns = __nccwpck_require__(9257);
 // EXTERNAL MODULE: ./src/probe/deadline.ts
@@ -30448,6 +30467,7 @@ const PATTERNS = [
     [/ECONNREFUSED/, 'refused'],
     [/ECONNRESET|EPIPE|UND_ERR_SOCKET/, 'reset'],
     [/EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'connect-failed'],
+    [/connect (EPERM|EACCES|EINVAL|EADDRNOTAVAIL)/, 'connect-blocked'],
     [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
     [/wrong.version/i, 'expects-http'],
     [/HPE_/, 'not-http'],
@@ -30461,8 +30481,9 @@ function classifyError(error) {
     if (inner)
         return classifyError(inner);
     const match = PATTERNS.find(([pattern]) => pattern.test(`${code} ${message}`));
-    return { code: match?.[1] ?? 'request-failed', error: message };
+    return { code: match?.[1] ?? 'request-failed', error: message && shorten(message) };
 }
+const shorten = (message) => message.replace(/ - Local \(.*\)$/, '');
 
 
 /***/ }),
@@ -30521,6 +30542,8 @@ __nccwpck_require__.d(__webpack_exports__, {
   T: () => (/* binding */ advise)
 });
 
+// EXTERNAL MODULE: ./src/policy/diagnosis.ts
+var diagnosis = __nccwpck_require__(1307);
 // EXTERNAL MODULE: ./src/policy/message-loss.ts
 var message_loss = __nccwpck_require__(4273);
 // EXTERNAL MODULE: ./src/report/advice-order.ts
@@ -30582,9 +30605,11 @@ var english = __nccwpck_require__(2888);
 
 
 
+
 function advise(verdict, context) {
-    const failing = (0,advice_order/* sortFailing */.j)(verdict.nodes);
+    const failing = (0,diagnosis/* isCutOff */.o)(verdict) ? [] : (0,advice_order/* sortFailing */.j)(verdict.nodes);
     const first = [
+        ...((0,diagnosis/* isCutOff */.o)(verdict) ? [(0,cluster_failures/* adviseOnCutOff */.PR)(verdict.nodes, context)] : []),
         ...explainRegression(verdict, context),
         ...adviseOnNodes(failing.filter(advice_order/* precedesUpgrades */.T), verdict, context),
     ];
@@ -30622,9 +30647,9 @@ function describeObservations(nodes) {
 function adviseOnCluster({ clusterFailure }, context) {
     if (!clusterFailure)
         return [];
-    const { problem, remediation } = cluster_failures/* CLUSTER_MESSAGES */.O[clusterFailure.code];
+    const { problem, remediation } = cluster_failures/* CLUSTER_MESSAGES */.On[clusterFailure.code];
     return [
-        `**${(0,english/* upperFirst */.Zb)(problem())}.** ${(0,cluster_failures/* describeClusterFailure */.m)(clusterFailure)}. ${remediation(context)}`,
+        `**${(0,english/* upperFirst */.Zb)(problem())}.** ${(0,cluster_failures/* describeClusterFailure */.mY)(clusterFailure)}. ${remediation(context)}`,
     ];
 }
 
@@ -30686,13 +30711,16 @@ function groupBy(items, keyOf) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   O: () => (/* binding */ CLUSTER_MESSAGES),
-/* harmony export */   m: () => (/* binding */ describeClusterFailure)
+/* harmony export */   On: () => (/* binding */ CLUSTER_MESSAGES),
+/* harmony export */   PR: () => (/* binding */ adviseOnCutOff),
+/* harmony export */   mY: () => (/* binding */ describeClusterFailure)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1335);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
 /* harmony import */ var _text_numbers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7450);
+
 
 
 
@@ -30720,6 +30748,7 @@ const CLUSTER_MESSAGES = {
     },
 };
 const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(members, limit));
+const adviseOnCutOff = (nodes, context) => `**No connection to ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(nodes)}.** ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context))} probably can't reach the cluster's network, so use ${context.isCli ? 'a machine in that network' : 'a self-hosted runner'}, a VPN or SSH tunnels. If it could before, the hosts may be down. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .networkGuide */ .xp)(context)}`;
 
 
 /***/ }),
@@ -30768,7 +30797,7 @@ function describeMembershipProblem({ nodes, clusterFailure }) {
         return 'the nodes disagree on cluster membership';
     if (codes.includes('raft-unavailable'))
         return 'a required Raft port returned no member list';
-    return clusterFailure && _cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .O[clusterFailure.code].problem();
+    return clusterFailure && _cluster_failures_js__WEBPACK_IMPORTED_MODULE_3__/* .CLUSTER_MESSAGES */ .On[clusterFailure.code].problem();
 }
 function countReady(verdict) {
     const nodes = (0,_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .findDistinct */ .cG)(verdict.nodes);
@@ -31026,6 +31055,7 @@ const DESCRIPTIONS = {
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notResponding,
         ({ error, timeout }) => timeout ? `No connection within ${timeout}` : `No connection: ${error}`,
     ],
+    'connect-blocked': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ error }) => `No connection: ${error}`],
     'multiple-addresses': [
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable,
         ({ addresses }) => `Hostname resolves to several addresses: ${addresses}`,
@@ -31152,6 +31182,7 @@ const REMEDIATIONS = {
     'down-behind-proxy': (context) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context)}`,
     'too-old': undefined,
     'too-old-image': undefined,
+    'connect-blocked': (context) => `Check the outbound firewall rules and the routes of ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`,
     'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes.`,
     'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
     'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)} can resolve.`,
@@ -31231,7 +31262,7 @@ const nowDown = (earlier) => ({
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 /* harmony import */ var _policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4273);
 /* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5867);
-/* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5637);
+/* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6197);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
 /* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(1335);
@@ -31408,7 +31439,8 @@ const noun = (label, predicate) => ({
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   hF: () => (/* binding */ input),
 /* harmony export */   l7: () => (/* binding */ runbook),
-/* harmony export */   lj: () => (/* binding */ runner)
+/* harmony export */   lj: () => (/* binding */ runner),
+/* harmony export */   xp: () => (/* binding */ networkGuide)
 /* harmony export */ });
 /* unused harmony export RUNBOOK_SECTIONS */
 /* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(2087);
@@ -31430,7 +31462,8 @@ const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
     'elastickv-refuses-to-create-the-queue',
     'a-queue-loses-or-repeats-messages',
 ]));
-const runbook = ({ runbookUrl }, section) => `[Runbook](${runbookUrl}#${section})`;
+const runbook = ({ docsUrl }, section) => `[Runbook](${docsUrl}/RUNBOOK.md#${section})`;
+const networkGuide = ({ docsUrl }) => `[Network access](${docsUrl}/docs/network.md)`;
 
 
 /***/ }),

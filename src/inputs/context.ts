@@ -7,5 +7,5 @@ export function readContext(inputs: Inputs, { isCli }: Invocation): Context {
     ? `${GITHUB_SERVER_URL}/${GITHUB_ACTION_REPOSITORY}`
     : 'https://github.com/your-org/htfifo-gate'
   const noProxy = (no_proxy || NO_PROXY || '').split(',').filter(Boolean)
-  return { inputs, isCli, runbookUrl: `${repository}/blob/v1/RUNBOOK.md`, noProxy }
+  return { inputs, isCli, docsUrl: `${repository}/blob/v1`, noProxy }
 }

@@ -1,5 +1,11 @@
 import { kindOf } from '../failure-kinds.ts'
-import { type Failure, hasAnswered, isBehindReverseProxy, type Observation } from '../model.ts'
+import {
+  type Evaluation,
+  type Failure,
+  hasAnswered,
+  isBehindReverseProxy,
+  type Observation,
+} from '../model.ts'
 import { reportsNotReady } from './history.ts'
 import { findDistinct, hostOf, isLoopback } from './identity.ts'
 import type { ClusterMembers } from './membership/members.ts'
@@ -56,3 +62,12 @@ export function createDiagnosis(
     return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined
   }
 }
+
+/** Whether no node accepted or refused a connection, which points at the runner's network. */
+export const isCutOff = ({ nodes }: Evaluation): boolean =>
+  nodes.length > 0 &&
+  nodes.every(
+    ({ failure, membership }) =>
+      (failure?.code === 'connect-failed' || failure?.code === 'connect-blocked') &&
+      membership.members.length === 0,
+  )

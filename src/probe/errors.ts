@@ -16,6 +16,7 @@ const PATTERNS: [RegExp, NodeFailureCode][] = [
   [/ECONNREFUSED/, 'refused'],
   [/ECONNRESET|EPIPE|UND_ERR_SOCKET/, 'reset'],
   [/EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'connect-failed'],
+  [/connect (EPERM|EACCES|EINVAL|EADDRNOTAVAIL)/, 'connect-blocked'],
   [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
   [/wrong.version/i, 'expects-http'],
   [/HPE_/, 'not-http'],
@@ -30,5 +31,8 @@ export function classifyError(error: unknown): Failure {
   const inner = errors?.[0] ?? cause
   if (inner) return classifyError(inner)
   const match = PATTERNS.find(([pattern]) => pattern.test(`${code} ${message}`))
-  return { code: match?.[1] ?? 'request-failed', error: message }
+  return { code: match?.[1] ?? 'request-failed', error: message && shorten(message) }
 }
+
+/** Drops the address of a socket that was never bound. */
+const shorten = (message: string): string => message.replace(/ - Local \(.*\)$/, '')

@@ -1,8 +1,13 @@
 import type { Context, RequiredNode, Verdict } from '../model.ts'
+import { isCutOff } from '../policy/diagnosis.ts'
 import { findQueuesAtRisk } from '../policy/message-loss.ts'
 import { precedesUpgrades, sortFailing } from './advice-order.ts'
 import { groupBy } from './group-by.ts'
-import { CLUSTER_MESSAGES, describeClusterFailure } from './messages/cluster-failures.ts'
+import {
+  adviseOnCutOff,
+  CLUSTER_MESSAGES,
+  describeClusterFailure,
+} from './messages/cluster-failures.ts'
 import { warnAboutMessageLoss } from './messages/message-loss.ts'
 import { describeStates, detailOf } from './messages/node-descriptions.ts'
 import { needsDetail, REMEDIATIONS } from './messages/node-remediations.ts'
@@ -13,8 +18,9 @@ import { nameNodes } from './text/names.ts'
 
 /** Says what to do, in order. Each item names the nodes, their state, and one safe first step. */
 export function advise(verdict: Verdict, context: Context): string[] {
-  const failing = sortFailing(verdict.nodes)
+  const failing = isCutOff(verdict) ? [] : sortFailing(verdict.nodes)
   const first = [
+    ...(isCutOff(verdict) ? [adviseOnCutOff(verdict.nodes, context)] : []),
     ...explainRegression(verdict, context),
     ...adviseOnNodes(failing.filter(precedesUpgrades), verdict, context),
   ]

@@ -15,7 +15,7 @@ export const inputsOf = (values = {}) => readInputs(readerOf({ peers: 'kv01', ..
 export const contextOf = (values, changes = {}) => ({
   inputs: inputsOf(values),
   isCli: false,
-  runbookUrl: 'https://github.com/your-org/htfifo-gate/blob/v1/RUNBOOK.md',
+  docsUrl: 'https://github.com/your-org/htfifo-gate/blob/v1',
   noProxy: [],
   ...changes,
 })

@@ -28,6 +28,7 @@ const DETAILS = {
   'down-behind-proxy': { statusCode: 503 },
   'too-old': { capability: 'htfifo' },
   'too-old-image': { capability: 'htfifo' },
+  'connect-blocked': { error: 'connect EPERM 10.0.0.3:9324' },
   'multiple-addresses': { addresses: ['10.0.0.1', '10.0.0.2'] },
   'https-redirect': { location: 'https://kv03/sqs_health' },
   'bad-certificate': { error: 'self-signed certificate' },
@@ -85,7 +86,7 @@ test('every message, on one page', async () => {
   const entries = [
     ...Object.keys(REMEDIATIONS).map((code) => [
       code,
-      adviceOn({ nodes: [nodeWith('kv03', code)] }),
+      adviceOn({ nodes: [listed('kv01'), nodeWith('kv03', code)] }),
     ]),
     ...Object.keys(CLUSTER_MESSAGES).map((code) => [
       code,

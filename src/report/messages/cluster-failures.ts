@@ -1,13 +1,15 @@
 import type { ClusterFailureCode } from '../../failure-kinds.ts'
 import {
+  type ClusterNode,
   type Context,
   type Failure,
   MAX_MEMBER_LIST_BYTES,
   MAX_NODES,
   MAX_WAVES,
 } from '../../model.ts'
-import { input } from '../text/inputs-and-links.ts'
-import { nameMembers } from '../text/names.ts'
+import { upperFirst } from '../text/english.ts'
+import { input, networkGuide, runner } from '../text/inputs-and-links.ts'
+import { nameMembers, nameNodes } from '../text/names.ts'
 import { formatCount } from '../text/numbers.ts'
 
 interface ClusterMessage {
@@ -52,3 +54,7 @@ export const describeClusterFailure = (
   { code, members = [] }: Failure<ClusterFailureCode>,
   limit?: number,
 ): string => CLUSTER_MESSAGES[code].detail(nameMembers(members, limit))
+
+/** The one item for a run in which no node accepted or refused a connection. */
+export const adviseOnCutOff = (nodes: ClusterNode[], context: Context): string =>
+  `**No connection to ${nameNodes(nodes)}.** ${upperFirst(runner(context))} probably can't reach the cluster's network, so use ${context.isCli ? 'a machine in that network' : 'a self-hosted runner'}, a VPN or SSH tunnels. If it could before, the hosts may be down. ${networkGuide(context)}`

@@ -68,6 +68,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
       timeout ? `No connection within ${timeout}` : `No connection: ${error}`,
   ],
 
+  'connect-blocked': [STATUS.unreachable, ({ error }) => `No connection: ${error}`],
   'multiple-addresses': [
     STATUS.unreachable,
     ({ addresses }) => `Hostname resolves to several addresses: ${addresses}`,

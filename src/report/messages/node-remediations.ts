@@ -2,7 +2,7 @@ import type { NodeFailureCode } from '../../failure-kinds.ts'
 import { type Context, type RequiredNode, USUAL_SQS_PORT, type Verdict } from '../../model.ts'
 import { findOldNodes, mayHaveSplit } from '../../policy/message-loss.ts'
 import { upperFirst } from '../text/english.ts'
-import { input, runbook, runner } from '../text/inputs-and-links.ts'
+import { input, networkGuide, runbook, runner } from '../text/inputs-and-links.ts'
 import { code } from '../text/markdown.ts'
 import { addressWithPort, nameMembers } from '../text/names.ts'
 import { formatDuration } from '../text/numbers.ts'
@@ -77,6 +77,8 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
   'too-old': undefined,
   'too-old-image': undefined,
 
+  'connect-blocked': (context) =>
+    `Check the outbound firewall rules and the routes of ${runner(context)}. ${networkGuide(context)}`,
   'multiple-addresses': (context) =>
     `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes.`,
   'dns-error': (context) =>

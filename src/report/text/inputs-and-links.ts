@@ -27,5 +27,9 @@ export const RUNBOOK_SECTIONS = [
 export type RunbookSection = (typeof RUNBOOK_SECTIONS)[number]
 
 /** Links to a section of the runbook. */
-export const runbook = ({ runbookUrl }: Context, section: RunbookSection): string =>
-  `[Runbook](${runbookUrl}#${section})`
+export const runbook = ({ docsUrl }: Context, section: RunbookSection): string =>
+  `[Runbook](${docsUrl}/RUNBOOK.md#${section})`
+
+/** Links to the page on VPNs, tunnels and proxies. Released versions link to it, so never move it. */
+export const networkGuide = ({ docsUrl }: Context): string =>
+  `[Network access](${docsUrl}/docs/network.md)`

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest'
+import { classifyError } from '../../src/probe/errors.ts'
+import { advise } from '../../src/report/advice-list.ts'
+import { contextOf } from '../builders/inputs.ts'
+import { DOWN, failing, listed, membersAt, verdictOf } from '../builders/nodes.ts'
+
+const adviceOn = (nodes, options) => advise(verdictOf(nodes, options), contextOf())
+
+function connectError(code) {
+  const error = Object.assign(new Error(`connect ${code} 10.0.0.1:9324 - Local (0.0.0.0:0)`), {
+    code,
+  })
+  const failure = classifyError(error)
+  return failing('unreachable', failure.code, failure)
+}
+const DROPPED = failing('timeout', 'connect-failed', { timeoutMs: 3_000 })
+
+test.each([
+  ['time out', [DROPPED, DROPPED]],
+  ['have no route', [connectError('ENETUNREACH'), connectError('EHOSTUNREACH')]],
+  ['are blocked locally', [connectError('EPERM'), connectError('EACCES')]],
+  ['fail in any of those ways', [DROPPED, connectError('EPERM')]],
+])("if all connections %s, one item points at the runner's network", (_, changes) => {
+  const advice = adviceOn(changes.map((change, n) => listed(`kv${n}`, change)))
+  expect(advice).toEqual([
+    expect.stringMatching(
+      /kv0.*kv1.*can't reach.*self-hosted.*hosts may be down.*\/docs\/network\.md\)$/,
+    ),
+  ])
+  expect(advice[0]).not.toMatch(/connect E/)
+})
+
+test.each([
+  ['is ready', {}],
+  ['refuses', DOWN],
+  ['reports its members', { ...DROPPED, members: membersAt('kv1', 'kv2') }],
+])("if one node %s, the runner's network is not blamed", (_, changes) => {
+  const advice = adviceOn([
+    listed('kv1', changes),
+    listed('kv2', connectError('EHOSTUNREACH')),
+  ]).join()
+  expect(advice).toMatch(/`connect EHOSTUNREACH 10.0.0.1:9324`.*whether the host is up/)
+  expect(advice).not.toContain('self-hosted')
+})
