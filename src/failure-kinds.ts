@@ -43,6 +43,7 @@ const NODE_FAILURE_KINDS = {
   'proxy-error': 'configuration',
   'proxy-upstream-error': 'configuration', // The runner's proxy got no response from the node.
   'login-required': 'configuration',
+  'route-missing': 'configuration', // HTTP 404 from a reverse proxy.
   'unexpected-status': 'configuration',
   'invalid-body': 'configuration',
   'oversized-body': 'configuration',

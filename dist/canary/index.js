@@ -27211,6 +27211,7 @@ const NODE_FAILURE_KINDS = {
     'proxy-error': 'configuration',
     'proxy-upstream-error': 'configuration',
     'login-required': 'configuration',
+    'route-missing': 'configuration',
     'unexpected-status': 'configuration',
     'invalid-body': 'configuration',
     'oversized-body': 'configuration',
@@ -27975,6 +27976,8 @@ function createDiagnosis(required, cluster) {
             return { code: 'tunnel-refused' };
         if (code === 'reset' && isTunnel)
             return { code: 'tunnel-reset' };
+        if (failure.statusCode === 404 && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .mayBeRouted */ .MP)(node))
+            return { ...failure, code: 'route-missing' };
         if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
             return { ...failure, code: 'down-behind-proxy' };
         if (NO_RESPONSE.has(code) && isNotAMember(node))
@@ -28047,6 +28050,7 @@ const reportsNotReady = ({ lastAnswer }) => lastAnswer?.failure !== undefined;
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   MP: () => (/* binding */ mayBeRouted),
 /* harmony export */   U9: () => (/* binding */ isLoopback),
 /* harmony export */   X5: () => (/* binding */ endpointOf),
 /* harmony export */   cG: () => (/* binding */ findDistinct),
@@ -28055,9 +28059,8 @@ const reportsNotReady = ({ lastAnswer }) => lastAnswer?.failure !== undefined;
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 
 const hostOf = ({ resolvedAddress, url }) => resolvedAddress ?? url.hostname;
-const endpointOf = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) || node.url.port === ''
-    ? node.url.href
-    : `${hostOf(node)}:${node.url.port}`;
+const mayBeRouted = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) || node.url.port === '';
+const endpointOf = (node) => mayBeRouted(node) ? node.url.href : `${hostOf(node)}:${node.url.port}`;
 function findDistinct(entries) {
     const nodes = new Map();
     for (const entry of entries) {
@@ -30949,11 +30952,13 @@ function describeMembership(evaluation) {
 /* harmony export */   p: () => (/* binding */ adviseUpgrade)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
-/* harmony import */ var _policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4273);
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(3767);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(2888);
-/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1335);
-/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8472);
+/* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
+/* harmony import */ var _policy_message_loss_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4273);
+/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(3767);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(1335);
+/* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(8472);
+
 
 
 
@@ -30962,23 +30967,27 @@ function describeMembership(evaluation) {
 
 const MESSAGES_AT_RISK = "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable.";
 function warnAboutMessageLoss(verdict, context) {
-    const nodes = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findOldNodes */ .Ub)(verdict);
+    const nodes = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_2__/* .findOldNodes */ .Ub)(verdict);
     if (nodes.length === 0)
         return [];
-    return [`**${describeOldNodes(nodes)}.** ${chooseStep(verdict, nodes, context)}`];
+    const mayLackAccept = nodes.some((node) => node.lastAnswer?.status === 'legacy' && (0,_policy_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .mayBeRouted */ .MP)(node));
+    const caveat = mayLackAccept
+        ? " A current node looks like that too if a reverse proxy doesn't forward the `Accept` header."
+        : '';
+    return [`**${describeOldNodes(nodes)}.**${caveat} ${chooseStep(verdict, nodes, context)}`];
 }
 function chooseStep(verdict, nodes, context) {
-    const link = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-too-old');
-    const atRisk = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findQueuesAtRisk */ .Ou)(verdict);
+    const link = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_3__/* .runbook */ .l7)(context, 'a-node-is-too-old');
+    const atRisk = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_2__/* .findQueuesAtRisk */ .Ou)(verdict);
     if (atRisk.length > 0)
-        return `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameQueues */ .OV)(atRisk)} ${atRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${link}`;
-    if ((0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .mayHaveSplit */ .C_)(verdict))
+        return `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameQueues */ .OV)(atRisk)} ${atRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${link}`;
+    if ((0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_2__/* .mayHaveSplit */ .C_)(verdict))
         return `If the cluster has partitioned queues, ${MESSAGES_AT_RISK} ${link}`;
     if (nodes.every(({ failure }) => failure?.code === 'too-old-image'))
         return `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${link}`;
     return adviseUpgrade(context);
 }
-const adviseUpgrade = (context) => `First check whether the cluster has partitioned queues. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-too-old')}
+const adviseUpgrade = (context) => `First check whether the cluster has partitioned queues. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_3__/* .runbook */ .l7)(context, 'a-node-is-too-old')}
 - **None:** upgrade one node at a time, only while all others are up.
 - **Any, or unsure:** ${MESSAGES_AT_RISK}`;
 const PREDICATES = {
@@ -30990,12 +30999,12 @@ const PREDICATES = {
     },
 };
 function describeOldNodes(nodes) {
-    const groups = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(nodes, (node) => {
+    const groups = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(nodes, (node) => {
         if ((0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))
             return PREDICATES.ready;
         return (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .hasAnswered */ .uG)(node) ? PREDICATES.old : PREDICATES.unreachable;
     });
-    return (0,_text_english_js__WEBPACK_IMPORTED_MODULE_5__/* .joinItems */ .Vp)([...groups].map(([{ one, many }, group]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(group)} ${group.length === 1 ? one : many}`));
+    return (0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .joinItems */ .Vp)([...groups].map(([{ one, many }, group]) => `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameNodes */ .db)(group)} ${group.length === 1 ? one : many}`));
 }
 
 
@@ -31071,6 +31080,7 @@ const DESCRIPTIONS = {
     'expects-https': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
     'https-redirect': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, ({ location }) => `Redirects to ${location}`],
     'login-required': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, httpStatus],
+    'route-missing': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, httpStatus],
     'unexpected-status': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, httpStatus],
     'invalid-body': [
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.invalidResponse,
@@ -31194,6 +31204,7 @@ const REMEDIATIONS = {
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
     'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. Exempting \`POST /\` too would expose the SQS API, unless elastickv requires authentication.`,
+    'route-missing': (context) => `The reverse proxy probably has no route there: either the URL in ${peers(context)} is wrong, or the node is stopped and the proxy dropped its route. If the URL is right, check whether elastickv is running. ${downRunbook(context)}`,
     'unexpected-status': checkResponder,
     'invalid-body': checkResponder,
     'oversized-body': checkResponder,

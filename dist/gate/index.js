@@ -531,6 +531,7 @@ const NODE_FAILURE_KINDS = {
     'proxy-error': 'configuration',
     'proxy-upstream-error': 'configuration',
     'login-required': 'configuration',
+    'route-missing': 'configuration',
     'unexpected-status': 'configuration',
     'invalid-body': 'configuration',
     'oversized-body': 'configuration',
@@ -1648,6 +1649,8 @@ function createDiagnosis(required, cluster) {
             return { code: 'tunnel-refused' };
         if (code === 'reset' && isTunnel)
             return { code: 'tunnel-reset' };
+        if (failure.statusCode === 404 && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .mayBeRouted */ .MP)(node))
+            return { ...failure, code: 'route-missing' };
         if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
             return { ...failure, code: 'down-behind-proxy' };
         if (NO_RESPONSE.has(code) && isNotAMember(node))
@@ -1720,6 +1723,7 @@ const reportsNotReady = ({ lastAnswer }) => lastAnswer?.failure !== undefined;
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   MP: () => (/* binding */ mayBeRouted),
 /* harmony export */   U9: () => (/* binding */ isLoopback),
 /* harmony export */   X5: () => (/* binding */ endpointOf),
 /* harmony export */   cG: () => (/* binding */ findDistinct),
@@ -1728,9 +1732,8 @@ const reportsNotReady = ({ lastAnswer }) => lastAnswer?.failure !== undefined;
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 
 const hostOf = ({ resolvedAddress, url }) => resolvedAddress ?? url.hostname;
-const endpointOf = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) || node.url.port === ''
-    ? node.url.href
-    : `${hostOf(node)}:${node.url.port}`;
+const mayBeRouted = (node) => (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) || node.url.port === '';
+const endpointOf = (node) => mayBeRouted(node) ? node.url.href : `${hostOf(node)}:${node.url.port}`;
 function findDistinct(entries) {
     const nodes = new Map();
     for (const entry of entries) {
@@ -4419,6 +4422,8 @@ var group_by = __nccwpck_require__(3767);
 var cluster_failures = __nccwpck_require__(4029);
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/policy/identity.ts
+var identity = __nccwpck_require__(5446);
 // EXTERNAL MODULE: ./src/report/text/english.ts
 var english = __nccwpck_require__(2888);
 // EXTERNAL MODULE: ./src/report/text/inputs-and-links.ts
@@ -4432,12 +4437,17 @@ var names = __nccwpck_require__(8472);
 
 
 
+
 const MESSAGES_AT_RISK = "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable.";
 function warnAboutMessageLoss(verdict, context) {
     const nodes = (0,message_loss/* findOldNodes */.Ub)(verdict);
     if (nodes.length === 0)
         return [];
-    return [`**${describeOldNodes(nodes)}.** ${chooseStep(verdict, nodes, context)}`];
+    const mayLackAccept = nodes.some((node) => node.lastAnswer?.status === 'legacy' && (0,identity/* mayBeRouted */.MP)(node));
+    const caveat = mayLackAccept
+        ? " A current node looks like that too if a reverse proxy doesn't forward the `Accept` header."
+        : '';
+    return [`**${describeOldNodes(nodes)}.**${caveat} ${chooseStep(verdict, nodes, context)}`];
 }
 function chooseStep(verdict, nodes, context) {
     const link = (0,inputs_and_links/* runbook */.l7)(context, 'a-node-is-too-old');
@@ -4792,6 +4802,7 @@ const DESCRIPTIONS = {
     'expects-https': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
     'https-redirect': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, ({ location }) => `Redirects to ${location}`],
     'login-required': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, httpStatus],
+    'route-missing': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, httpStatus],
     'unexpected-status': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.httpError, httpStatus],
     'invalid-body': [
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.invalidResponse,
@@ -4915,6 +4926,7 @@ const REMEDIATIONS = {
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
     'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. Exempting \`POST /\` too would expose the SQS API, unless elastickv requires authentication.`,
+    'route-missing': (context) => `The reverse proxy probably has no route there: either the URL in ${peers(context)} is wrong, or the node is stopped and the proxy dropped its route. If the URL is right, check whether elastickv is running. ${downRunbook(context)}`,
     'unexpected-status': checkResponder,
     'invalid-body': checkResponder,
     'oversized-body': checkResponder,

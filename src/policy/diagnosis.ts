@@ -7,7 +7,7 @@ import {
   type Observation,
 } from '../model.ts'
 import { reportsNotReady } from './history.ts'
-import { findDistinct, hostOf, isLoopback } from './identity.ts'
+import { findDistinct, hostOf, isLoopback, mayBeRouted } from './identity.ts'
 import type { ClusterMembers } from './membership/members.ts'
 
 const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout'])
@@ -48,6 +48,8 @@ export function createDiagnosis(
     if (code === 'refused' && node.membership.members.length > 0) return { code: 'sqs-port-closed' }
     if (code === 'refused' && isTunnel) return { code: 'tunnel-refused' }
     if (code === 'reset' && isTunnel) return { code: 'tunnel-reset' }
+    if (failure.statusCode === 404 && mayBeRouted(node))
+      return { ...failure, code: 'route-missing' }
     if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
       return { ...failure, code: 'down-behind-proxy' }
     if (NO_RESPONSE.has(code) && isNotAMember(node))

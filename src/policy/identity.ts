@@ -4,14 +4,13 @@ import { isBehindReverseProxy, isReady, type ProbeResult } from '../model.ts'
 export const hostOf = ({ resolvedAddress, url }: ProbeResult): string =>
   resolvedAddress ?? url.hostname
 
-/**
- * Identifies a node: two names with the same address and port are one node. The exceptions are a
- * reverse proxy and port 80 (an ingress), which can route by host name or path.
- */
-export const endpointOf = (node: ProbeResult): string =>
+/** Whether a proxy could route to a node by host name or path. Port 80 suggests an ingress. */
+export const mayBeRouted = (node: ProbeResult): boolean =>
   isBehindReverseProxy(node) || node.url.port === ''
-    ? node.url.href
-    : `${hostOf(node)}:${node.url.port}`
+
+/** Identifies a node: two names with the same address and port are one, unless they may be routed. */
+export const endpointOf = (node: ProbeResult): string =>
+  mayBeRouted(node) ? node.url.href : `${hostOf(node)}:${node.url.port}`
 
 /** Keeps one entry per node, for anything that counts nodes. An entry that isn't ready always wins. */
 export function findDistinct<Node extends ProbeResult>(entries: Node[]): Node[] {

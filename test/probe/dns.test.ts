@@ -71,7 +71,7 @@ test('a name shared by several nodes fails, and hides none of them', async () =>
 test('a reverse proxy may have several addresses', async () => {
   resolveTo(V4, OTHER_V4)
   // The fake node serves neither a path nor TLS, but both requests reach it.
-  expect((await failureOf(`http://proxy:${port}/kv1`)).code).toBe('unexpected-status')
+  expect((await failureOf(`http://proxy:${port}/kv1`)).code).toBe('route-missing')
   expect((await failureOf(`https://proxy:${port}`)).code).toBe('expects-http')
 })
 

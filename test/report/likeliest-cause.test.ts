@@ -2,7 +2,15 @@ import { expect, test } from 'vitest'
 import { classifyError } from '../../src/probe/errors.ts'
 import { advise } from '../../src/report/advice-list.ts'
 import { contextOf } from '../builders/inputs.ts'
-import { DOWN, failing, listed, membersAt, verdictOf } from '../builders/nodes.ts'
+import {
+  DOWN,
+  failing,
+  listed,
+  membersAt,
+  NO_CAPABILITY,
+  OLD,
+  verdictOf,
+} from '../builders/nodes.ts'
 
 const adviceOn = (nodes, options) => advise(verdictOf(nodes, options), contextOf())
 
@@ -41,4 +49,25 @@ test.each([
   ]).join()
   expect(advice).toMatch(/`connect EHOSTUNREACH 10.0.0.1:9324`.*whether the host is up/)
   expect(advice).not.toContain('self-hosted')
+})
+
+const NOT_FOUND = failing('http-error', 'unexpected-status', { statusCode: 404 })
+
+test.each([
+  ['https://proxy/kv2', /no route.*URL.*wrong.*stopped/],
+  ['http://kv2.example', /no route/],
+  ['kv2:9324', /--sqsAddress/],
+])('HTTP 404 from %s gets the advice %s, and is no outage', (address, advice) => {
+  const queues = [{ name: 'orders.fifo', state: 'partitioned' }]
+  const nodes = [listed('kv1'), listed(address, NOT_FOUND)]
+  expect(verdictOf(nodes, { queues }).outcome).toBe('failed')
+  expect(adviceOn(nodes)).toEqual([expect.stringMatching(advice)])
+})
+
+test('only a plain `ok` through a reverse proxy adds `Accept` to the warning about message loss', () => {
+  const adviceOnOld = (address, changes) =>
+    adviceOn([listed('kv1'), listed(address, changes)]).join()
+  expect(adviceOnOld('https://proxy/kv2', OLD)).toMatch(/too old.*`Accept`.*lost now/s)
+  expect(adviceOnOld('https://proxy/kv2', NO_CAPABILITY)).not.toContain('Accept')
+  expect(adviceOnOld('kv2', OLD)).not.toContain('Accept')
 })

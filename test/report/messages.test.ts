@@ -35,6 +35,7 @@ const DETAILS = {
   'proxy-error': { error: 'connect ECONNREFUSED 10.0.0.9:3128' },
   'proxy-upstream-error': { timeoutMs: 3_000 },
   'login-required': { statusCode: 401, body: 'login required' },
+  'route-missing': { statusCode: 404, body: '404 page not found' },
   'unexpected-status': { statusCode: 404, body: 'not found' },
   'invalid-body': { body: '{"status":"ok","capabil' },
   'oversized-body': { body: '<!doctype html>' },

@@ -1,4 +1,5 @@
 import { type Context, hasAnswered, isReady, type RequiredNode, type Verdict } from '../../model.ts'
+import { mayBeRouted } from '../../policy/identity.ts'
 import { findOldNodes, findQueuesAtRisk, mayHaveSplit } from '../../policy/message-loss.ts'
 import { groupBy } from '../group-by.ts'
 import { joinItems } from '../text/english.ts'
@@ -12,7 +13,13 @@ const MESSAGES_AT_RISK =
 export function warnAboutMessageLoss(verdict: Verdict, context: Context): string[] {
   const nodes = findOldNodes(verdict)
   if (nodes.length === 0) return []
-  return [`**${describeOldNodes(nodes)}.** ${chooseStep(verdict, nodes, context)}`]
+  const mayLackAccept = nodes.some(
+    (node) => node.lastAnswer?.status === 'legacy' && mayBeRouted(node),
+  )
+  const caveat = mayLackAccept
+    ? " A current node looks like that too if a reverse proxy doesn't forward the `Accept` header."
+    : ''
+  return [`**${describeOldNodes(nodes)}.**${caveat} ${chooseStep(verdict, nodes, context)}`]
 }
 
 function chooseStep(verdict: Verdict, nodes: RequiredNode[], context: Context): string {

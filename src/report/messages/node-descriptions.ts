@@ -84,6 +84,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   'expects-https': [STATUS.protocolError, () => 'HTTP 400, because the port expects HTTPS'],
   'https-redirect': [STATUS.httpError, ({ location }) => `Redirects to ${location}`],
   'login-required': [STATUS.httpError, httpStatus],
+  'route-missing': [STATUS.httpError, httpStatus],
   'unexpected-status': [STATUS.httpError, httpStatus],
   'invalid-body': [
     STATUS.invalidResponse,

@@ -98,6 +98,8 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
     `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
   'login-required': (context) =>
     `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. Exempting \`POST /\` too would expose the SQS API, unless elastickv requires authentication.`,
+  'route-missing': (context) =>
+    `The reverse proxy probably has no route there: either the URL in ${peers(context)} is wrong, or the node is stopped and the proxy dropped its route. If the URL is right, check whether elastickv is running. ${downRunbook(context)}`,
   'unexpected-status': checkResponder,
   'invalid-body': checkResponder,
   'oversized-body': checkResponder,
