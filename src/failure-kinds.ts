@@ -26,6 +26,7 @@ const NODE_FAILURE_KINDS = {
   reset: 'outage',
   'tunnel-reset': 'outage',
   'response-timeout': 'outage',
+  'tls-timeout': 'outage',
   'connect-failed': 'outage',
   'server-error': 'outage',
   'down-behind-proxy': 'outage', // A `proxy-upstream-error`, while other nodes answer through it.
@@ -39,6 +40,7 @@ const NODE_FAILURE_KINDS = {
   'expects-https': 'configuration',
   'https-redirect': 'configuration',
   'not-http': 'configuration',
+  'tls-failed': 'configuration',
   'bad-certificate': 'configuration',
   'proxy-error': 'configuration',
   'proxy-upstream-error': 'configuration', // The runner's proxy got no response from the node.

@@ -26773,7 +26773,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7625);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7343);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6759);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
 /* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7484);
@@ -27195,6 +27195,7 @@ const NODE_FAILURE_KINDS = {
     reset: 'outage',
     'tunnel-reset': 'outage',
     'response-timeout': 'outage',
+    'tls-timeout': 'outage',
     'connect-failed': 'outage',
     'server-error': 'outage',
     'down-behind-proxy': 'outage',
@@ -27207,6 +27208,7 @@ const NODE_FAILURE_KINDS = {
     'expects-https': 'configuration',
     'https-redirect': 'configuration',
     'not-http': 'configuration',
+    'tls-failed': 'configuration',
     'bad-certificate': 'configuration',
     'proxy-error': 'configuration',
     'proxy-upstream-error': 'configuration',
@@ -28244,6 +28246,7 @@ const isTransient = ({ failure }) => failure !== undefined && TRANSIENT_CODES.in
 const TRANSIENT_CODES = [
     'server-error',
     'response-timeout',
+    'tls-timeout',
     'connect-failed',
     'reset',
     'proxy-upstream-error',
@@ -28467,7 +28470,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 7343:
+/***/ 6759:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -28486,8 +28489,19 @@ var discovery = __nccwpck_require__(3385);
 var policy_verdict = __nccwpck_require__(6197);
 // EXTERNAL MODULE: ./src/probe/dns.ts + 1 modules
 var dns = __nccwpck_require__(9257);
-// EXTERNAL MODULE: ./src/probe/deadline.ts
-var deadline = __nccwpck_require__(4304);
+;// CONCATENATED MODULE: ./src/probe/deadline.ts
+async function withDeadline(timeoutMs, work, outer) {
+    const controller = new AbortController();
+    const timer = setTimeout(() => controller.abort(), timeoutMs);
+    const signal = outer ? AbortSignal.any([outer.signal, controller.signal]) : controller.signal;
+    try {
+        return await work({ timeoutMs, signal });
+    }
+    finally {
+        clearTimeout(timer);
+    }
+}
+
 // EXTERNAL MODULE: ./src/probe/http.ts
 var http = __nccwpck_require__(7440);
 ;// CONCATENATED MODULE: ./src/probe/http-status.ts
@@ -29924,7 +29938,6 @@ var promises_ = __nccwpck_require__(8500);
 
 
 
-
 const GRACE_MS = 50;
 async function connectToRaftPort({ hostname, port, timeoutMs, provenPath }, signal, onFirstAttempt) {
     const attempt = (host) => startAttempt(host, port, { signal, timeoutMs });
@@ -29955,11 +29968,10 @@ function startAttempt(host, port, { signal, timeoutMs }) {
 async function giveUpAfter(timeoutMs, signal) {
     await (0,promises_.setTimeout)(timeoutMs, undefined, { signal });
     await (0,promises_.setImmediate)();
-    throw new errors/* ProbeError */.B((0,deadline/* toTimeoutFailure */.P)(false, timeoutMs));
+    throw new errors/* ProbeError */.B({ code: 'connect-failed', timeoutMs });
 }
 
 ;// CONCATENATED MODULE: ./src/probe/raft/query.ts
-
 
 
 
@@ -29998,7 +30010,7 @@ async function queryMembers(target, nodeDeadline) {
         if (error instanceof OversizedListError)
             return finish({ members: [], isOversized: true });
         const cause = signal.aborted
-            ? (0,deadline/* toTimeoutFailure */.P)(session !== undefined, timeoutMs)
+            ? { code: session ? 'response-timeout' : 'connect-failed', timeoutMs }
             : (0,errors/* classifyError */.f)(error);
         return finish({ members: [], failure: { code: 'raft-unavailable', raftPort: port, cause } });
     }
@@ -30038,7 +30050,7 @@ function combineGroups(groups) {
 
 function probeNode(node, inputs, network) {
     const connection = network.connect(node);
-    return (0,deadline/* withDeadline */.N)(inputs.timeoutMs, async (deadline) => {
+    return withDeadline(inputs.timeoutMs, async (deadline) => {
         const healthProbe = (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline);
         const [resolvedAddress, health, raft] = await Promise.all([
             (0,dns/* resolveAddress */.tG)(node.url.hostname, deadline.signal),
@@ -30119,7 +30131,7 @@ async function lookUpQueues(node, names, inputs, network, overall) {
                 continue;
             }
             const request = sign(createLookupRequest(node, name), inputs);
-            const result = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, request, deadline), overall);
+            const result = await withDeadline(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, request, deadline), overall);
             network.trace?.(result);
             const answer = { name, node, ...parseLookup(result) };
             answers.push(answer);
@@ -30235,7 +30247,7 @@ async function lookUpWithRetries(evaluation, inputs, network) {
 }
 async function lookUpOnce(evaluation, inputs, network) {
     const nodes = evaluation.nodes.filter(model/* isReady */.i_);
-    const answers = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))));
+    const answers = await withDeadline(inputs.timeoutMs, (deadline) => Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))));
     return answers.flat();
 }
 
@@ -30301,32 +30313,6 @@ async function probeCluster(inputs, network, history) {
 
 /***/ }),
 
-/***/ 4304:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   N: () => (/* binding */ withDeadline),
-/* harmony export */   P: () => (/* binding */ toTimeoutFailure)
-/* harmony export */ });
-async function withDeadline(timeoutMs, work, outer) {
-    const controller = new AbortController();
-    const timer = setTimeout(() => controller.abort(), timeoutMs);
-    const signal = outer ? AbortSignal.any([outer.signal, controller.signal]) : controller.signal;
-    try {
-        return await work({ timeoutMs, signal });
-    }
-    finally {
-        clearTimeout(timer);
-    }
-}
-const toTimeoutFailure = (hasConnected, timeoutMs) => ({
-    code: hasConnected ? 'response-timeout' : 'connect-failed',
-    timeoutMs,
-});
-
-
-/***/ }),
-
 /***/ 7865:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
@@ -30340,11 +30326,9 @@ const toTimeoutFailure = (hasConnected, timeoutMs) => ({
 /* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(4708);
 /* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__nccwpck_require__.n(node_https__WEBPACK_IMPORTED_MODULE_2__);
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(182);
-/* harmony import */ var _deadline_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(4304);
 /* harmony import */ var _dns_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9257);
 /* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(835);
 /* harmony import */ var _http_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7440);
-
 
 
 
@@ -30366,12 +30350,17 @@ const connectDirectly = (node) => {
     };
     async function send({ method, url, headers, body }, { signal, timeoutMs }) {
         const request = client.request(url, { method, headers, agent, lookup, signal });
-        let hasConnected = false;
+        let timeoutCode = 'connect-failed';
         request.once('socket', (socket) => {
-            hasConnected = !socket.connecting;
-            if (!hasConnected)
-                socket.once('connect', () => {
-                    hasConnected = true;
+            if (!socket.connecting)
+                timeoutCode = 'response-timeout';
+            else
+                socket
+                    .once('connect', () => {
+                    timeoutCode = client === (node_https__WEBPACK_IMPORTED_MODULE_2___default()) ? 'tls-timeout' : 'response-timeout';
+                })
+                    .once('secureConnect', () => {
+                    timeoutCode = 'response-timeout';
                 });
         });
         try {
@@ -30380,7 +30369,7 @@ const connectDirectly = (node) => {
         catch (error) {
             if (!signal.aborted)
                 throw error;
-            throw new _errors_js__WEBPACK_IMPORTED_MODULE_5__/* .ProbeError */ .B(isResolving ? { code: 'dns-error', timeoutMs } : (0,_deadline_js__WEBPACK_IMPORTED_MODULE_7__/* .toTimeoutFailure */ .P)(hasConnected, timeoutMs));
+            throw new _errors_js__WEBPACK_IMPORTED_MODULE_5__/* .ProbeError */ .B({ code: isResolving ? 'dns-error' : timeoutCode, timeoutMs });
         }
     }
     return { send, close: () => agent.destroy() };
@@ -30473,6 +30462,7 @@ const PATTERNS = [
     [/connect (EPERM|EACCES|EINVAL|EADDRNOTAVAIL)/, 'connect-blocked'],
     [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
     [/wrong.version/i, 'expects-http'],
+    [/SSL routines/, 'tls-failed'],
     [/HPE_/, 'not-http'],
     [/CERT|UNABLE_TO/, 'bad-certificate'],
 ];
@@ -30486,7 +30476,7 @@ function classifyError(error) {
     const match = PATTERNS.find(([pattern]) => pattern.test(`${code} ${message}`));
     return { code: match?.[1] ?? 'request-failed', error: message && shorten(message) };
 }
-const shorten = (message) => message.replace(/ - Local \(.*\)$/, '');
+const shorten = (message) => /SSL routines:[^:]*:([^:]+)/.exec(message)?.[1] ?? message.replace(/ - Local \(.*\)$/, '');
 
 
 /***/ }),
@@ -31060,6 +31050,10 @@ const DESCRIPTIONS = {
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notResponding,
         ({ timeout }) => `Connected, but no complete response within ${timeout}`,
     ],
+    'tls-timeout': [
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notResponding,
+        ({ timeout }) => `Connected, but the TLS handshake did not finish within ${timeout}`,
+    ],
     'connect-failed': [
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notResponding,
         ({ error, timeout }) => timeout ? `No connection within ${timeout}` : `No connection: ${error}`,
@@ -31073,6 +31067,7 @@ const DESCRIPTIONS = {
     'member-dns-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, unresolved],
     'expects-http': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.protocolError, () => 'The port does not speak TLS'],
     'not-http': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.protocolError, () => 'The port does not speak HTTP/1.1'],
+    'tls-failed': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ error }) => `The TLS handshake failed: ${error}`],
     'bad-certificate': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ error }) => `TLS certificate rejected: ${error}`],
     'proxy-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ error, quote }) => `Proxy error: ${error}${quote}`],
     'proxy-upstream-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, viaProxy],
@@ -31187,6 +31182,7 @@ const REMEDIATIONS = {
     reset: checkProcess,
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
     'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
+    'tls-timeout': (context) => `elastickv has no TLS, so check the reverse proxy at that address, and read its log. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`,
     'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}. ${downRunbook(context)}`,
     'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
     'down-behind-proxy': (context) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context)}`,
@@ -31200,6 +31196,7 @@ const REMEDIATIONS = {
     'expects-https': useScheme('https'),
     'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
     'not-http': (context, nodes) => `It may be the Raft port. ${useSqsPort(context, nodes)}`,
+    'tls-failed': (context) => `elastickv has no TLS, so check that the reverse proxy at that address serves this hostname, and requires no client certificate. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`,
     'bad-certificate': (context) => `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,

@@ -515,6 +515,7 @@ const NODE_FAILURE_KINDS = {
     reset: 'outage',
     'tunnel-reset': 'outage',
     'response-timeout': 'outage',
+    'tls-timeout': 'outage',
     'connect-failed': 'outage',
     'server-error': 'outage',
     'down-behind-proxy': 'outage',
@@ -527,6 +528,7 @@ const NODE_FAILURE_KINDS = {
     'expects-https': 'configuration',
     'https-redirect': 'configuration',
     'not-http': 'configuration',
+    'tls-failed': 'configuration',
     'bad-certificate': 'configuration',
     'proxy-error': 'configuration',
     'proxy-upstream-error': 'configuration',
@@ -564,7 +566,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(8410);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6262);
 /* harmony import */ var _output_result_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1636);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4670);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4120);
 /* harmony import */ var _probe_transport_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(1970);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(1337);
 
@@ -1917,6 +1919,7 @@ const isTransient = ({ failure }) => failure !== undefined && TRANSIENT_CODES.in
 const TRANSIENT_CODES = [
     'server-error',
     'response-timeout',
+    'tls-timeout',
     'connect-failed',
     'reset',
     'proxy-upstream-error',
@@ -2140,7 +2143,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 4670:
+/***/ 4120:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -2159,8 +2162,19 @@ var discovery = __nccwpck_require__(3385);
 var policy_verdict = __nccwpck_require__(6197);
 // EXTERNAL MODULE: ./src/probe/dns.ts
 var dns = __nccwpck_require__(7817);
-// EXTERNAL MODULE: ./src/probe/deadline.ts
-var deadline = __nccwpck_require__(4304);
+;// CONCATENATED MODULE: ./src/probe/deadline.ts
+async function withDeadline(timeoutMs, work, outer) {
+    const controller = new AbortController();
+    const timer = setTimeout(() => controller.abort(), timeoutMs);
+    const signal = outer ? AbortSignal.any([outer.signal, controller.signal]) : controller.signal;
+    try {
+        return await work({ timeoutMs, signal });
+    }
+    finally {
+        clearTimeout(timer);
+    }
+}
+
 // EXTERNAL MODULE: ./src/probe/http.ts
 var http = __nccwpck_require__(7440);
 // EXTERNAL MODULE: ./src/probe/http-status.ts
@@ -3580,7 +3594,6 @@ var promises_ = __nccwpck_require__(8500);
 
 
 
-
 const GRACE_MS = 50;
 async function connectToRaftPort({ hostname, port, timeoutMs, provenPath }, signal, onFirstAttempt) {
     const attempt = (host) => startAttempt(host, port, { signal, timeoutMs });
@@ -3611,11 +3624,10 @@ function startAttempt(host, port, { signal, timeoutMs }) {
 async function giveUpAfter(timeoutMs, signal) {
     await (0,promises_.setTimeout)(timeoutMs, undefined, { signal });
     await (0,promises_.setImmediate)();
-    throw new errors/* ProbeError */.B((0,deadline/* toTimeoutFailure */.P)(false, timeoutMs));
+    throw new errors/* ProbeError */.B({ code: 'connect-failed', timeoutMs });
 }
 
 ;// CONCATENATED MODULE: ./src/probe/raft/query.ts
-
 
 
 
@@ -3654,7 +3666,7 @@ async function queryMembers(target, nodeDeadline) {
         if (error instanceof OversizedListError)
             return finish({ members: [], isOversized: true });
         const cause = signal.aborted
-            ? (0,deadline/* toTimeoutFailure */.P)(session !== undefined, timeoutMs)
+            ? { code: session ? 'response-timeout' : 'connect-failed', timeoutMs }
             : (0,errors/* classifyError */.f)(error);
         return finish({ members: [], failure: { code: 'raft-unavailable', raftPort: port, cause } });
     }
@@ -3694,7 +3706,7 @@ function combineGroups(groups) {
 
 function probeNode(node, inputs, network) {
     const connection = network.connect(node);
-    return (0,deadline/* withDeadline */.N)(inputs.timeoutMs, async (deadline) => {
+    return withDeadline(inputs.timeoutMs, async (deadline) => {
         const healthProbe = (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline);
         const [resolvedAddress, health, raft] = await Promise.all([
             (0,dns/* resolveAddress */.tG)(node.url.hostname, deadline.signal),
@@ -3775,7 +3787,7 @@ async function lookUpQueues(node, names, inputs, network, overall) {
                 continue;
             }
             const request = sign(createLookupRequest(node, name), inputs);
-            const result = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, request, deadline), overall);
+            const result = await withDeadline(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, request, deadline), overall);
             network.trace?.(result);
             const answer = { name, node, ...parseLookup(result) };
             answers.push(answer);
@@ -3891,7 +3903,7 @@ async function lookUpWithRetries(evaluation, inputs, network) {
 }
 async function lookUpOnce(evaluation, inputs, network) {
     const nodes = evaluation.nodes.filter(model/* isReady */.i_);
-    const answers = await (0,deadline/* withDeadline */.N)(inputs.timeoutMs, (deadline) => Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))));
+    const answers = await withDeadline(inputs.timeoutMs, (deadline) => Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))));
     return answers.flat();
 }
 
@@ -3953,32 +3965,6 @@ async function probeCluster(inputs, network, history) {
     }
     return probed;
 }
-
-
-/***/ }),
-
-/***/ 4304:
-/***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   N: () => (/* binding */ withDeadline),
-/* harmony export */   P: () => (/* binding */ toTimeoutFailure)
-/* harmony export */ });
-async function withDeadline(timeoutMs, work, outer) {
-    const controller = new AbortController();
-    const timer = setTimeout(() => controller.abort(), timeoutMs);
-    const signal = outer ? AbortSignal.any([outer.signal, controller.signal]) : controller.signal;
-    try {
-        return await work({ timeoutMs, signal });
-    }
-    finally {
-        clearTimeout(timer);
-    }
-}
-const toTimeoutFailure = (hasConnected, timeoutMs) => ({
-    code: hasConnected ? 'response-timeout' : 'connect-failed',
-    timeoutMs,
-});
 
 
 /***/ }),
@@ -4052,6 +4038,7 @@ const PATTERNS = [
     [/connect (EPERM|EACCES|EINVAL|EADDRNOTAVAIL)/, 'connect-blocked'],
     [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
     [/wrong.version/i, 'expects-http'],
+    [/SSL routines/, 'tls-failed'],
     [/HPE_/, 'not-http'],
     [/CERT|UNABLE_TO/, 'bad-certificate'],
 ];
@@ -4065,7 +4052,7 @@ function classifyError(error) {
     const match = PATTERNS.find(([pattern]) => pattern.test(`${code} ${message}`));
     return { code: match?.[1] ?? 'request-failed', error: message && shorten(message) };
 }
-const shorten = (message) => message.replace(/ - Local \(.*\)$/, '');
+const shorten = (message) => /SSL routines:[^:]*:([^:]+)/.exec(message)?.[1] ?? message.replace(/ - Local \(.*\)$/, '');
 
 
 /***/ }),
@@ -4253,8 +4240,6 @@ const external_node_https_namespaceObject = __WEBPACK_EXTERNAL_createRequire(imp
 var external_node_https_default = /*#__PURE__*/__nccwpck_require__.n(external_node_https_namespaceObject);
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
-// EXTERNAL MODULE: ./src/probe/deadline.ts
-var deadline = __nccwpck_require__(4304);
 // EXTERNAL MODULE: ./src/probe/dns.ts
 var dns = __nccwpck_require__(7817);
 // EXTERNAL MODULE: ./src/probe/errors.ts
@@ -4262,7 +4247,6 @@ var errors = __nccwpck_require__(835);
 // EXTERNAL MODULE: ./src/probe/http.ts
 var http = __nccwpck_require__(7440);
 ;// CONCATENATED MODULE: ./src/probe/direct.ts
-
 
 
 
@@ -4284,12 +4268,17 @@ const connectDirectly = (node) => {
     };
     async function send({ method, url, headers, body }, { signal, timeoutMs }) {
         const request = client.request(url, { method, headers, agent, lookup, signal });
-        let hasConnected = false;
+        let timeoutCode = 'connect-failed';
         request.once('socket', (socket) => {
-            hasConnected = !socket.connecting;
-            if (!hasConnected)
-                socket.once('connect', () => {
-                    hasConnected = true;
+            if (!socket.connecting)
+                timeoutCode = 'response-timeout';
+            else
+                socket
+                    .once('connect', () => {
+                    timeoutCode = client === (external_node_https_default()) ? 'tls-timeout' : 'response-timeout';
+                })
+                    .once('secureConnect', () => {
+                    timeoutCode = 'response-timeout';
                 });
         });
         try {
@@ -4298,7 +4287,7 @@ const connectDirectly = (node) => {
         catch (error) {
             if (!signal.aborted)
                 throw error;
-            throw new errors/* ProbeError */.B(isResolving ? { code: 'dns-error', timeoutMs } : (0,deadline/* toTimeoutFailure */.P)(hasConnected, timeoutMs));
+            throw new errors/* ProbeError */.B({ code: isResolving ? 'dns-error' : timeoutCode, timeoutMs });
         }
     }
     return { send, close: () => agent.destroy() };
@@ -4356,7 +4345,7 @@ function classifyProxyError(error, { signal, timeoutMs }) {
     if (signal.aborted)
         return { code: 'proxy-upstream-error', timeoutMs };
     const failure = (0,errors/* classifyError */.f)(error);
-    if (failure.code === 'bad-certificate')
+    if (failure.code === 'bad-certificate' || failure.code === 'tls-failed')
         return failure;
     const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.error ?? '')?.[1]);
     const isUpstream = failure.code === 'reset' || (0,http_status/* isServerError */.G)(statusCode);
@@ -4782,6 +4771,10 @@ const DESCRIPTIONS = {
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notResponding,
         ({ timeout }) => `Connected, but no complete response within ${timeout}`,
     ],
+    'tls-timeout': [
+        _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notResponding,
+        ({ timeout }) => `Connected, but the TLS handshake did not finish within ${timeout}`,
+    ],
     'connect-failed': [
         _node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notResponding,
         ({ error, timeout }) => timeout ? `No connection within ${timeout}` : `No connection: ${error}`,
@@ -4795,6 +4788,7 @@ const DESCRIPTIONS = {
     'member-dns-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, unresolved],
     'expects-http': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.protocolError, () => 'The port does not speak TLS'],
     'not-http': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.protocolError, () => 'The port does not speak HTTP/1.1'],
+    'tls-failed': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ error }) => `The TLS handshake failed: ${error}`],
     'bad-certificate': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ error }) => `TLS certificate rejected: ${error}`],
     'proxy-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ error, quote }) => `Proxy error: ${error}${quote}`],
     'proxy-upstream-error': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, viaProxy],
@@ -4909,6 +4903,7 @@ const REMEDIATIONS = {
     reset: checkProcess,
     'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
     'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
+    'tls-timeout': (context) => `elastickv has no TLS, so check the reverse proxy at that address, and read its log. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`,
     'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}. ${downRunbook(context)}`,
     'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
     'down-behind-proxy': (context) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context)}`,
@@ -4922,6 +4917,7 @@ const REMEDIATIONS = {
     'expects-https': useScheme('https'),
     'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
     'not-http': (context, nodes) => `It may be the Raft port. ${useSqsPort(context, nodes)}`,
+    'tls-failed': (context) => `elastickv has no TLS, so check that the reverse proxy at that address serves this hostname, and requires no client certificate. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`,
     'bad-certificate': (context) => `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,

@@ -48,6 +48,7 @@ const isTransient = ({ failure }: Queue): boolean =>
 const TRANSIENT_CODES: NodeFailureCode[] = [
   'server-error',
   'response-timeout',
+  'tls-timeout',
   'connect-failed',
   'reset',
   'proxy-upstream-error',

@@ -1,5 +1,3 @@
-import type { Failure } from '../model.ts'
-
 /** A timeout, and the signal that aborts when it expires. */
 export interface Deadline {
   timeoutMs: number
@@ -23,9 +21,3 @@ export async function withDeadline<T>(
     clearTimeout(timer)
   }
 }
-
-/** Tells a connect timeout from a response timeout. */
-export const toTimeoutFailure = (hasConnected: boolean, timeoutMs: number): Failure => ({
-  code: hasConnected ? 'response-timeout' : 'connect-failed',
-  timeoutMs,
-})

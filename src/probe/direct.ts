@@ -3,8 +3,9 @@ import http from 'node:http'
 import https from 'node:https'
 import type { LookupFunction } from 'node:net'
 import type { Readable } from 'node:stream'
+import type { NodeFailureCode } from '../failure-kinds.ts'
 import { isBehindReverseProxy } from '../model.ts'
-import { type Deadline, toTimeoutFailure } from './deadline.ts'
+import type { Deadline } from './deadline.ts'
 import { lookupAnyHost, lookupSingleHost } from './dns.ts'
 import { ProbeError } from './errors.ts'
 import { type Connect, type HttpRequest, type HttpResponse, readBody } from './http.ts'
@@ -28,21 +29,24 @@ export const connectDirectly: Connect = (node) => {
     { signal, timeoutMs }: Deadline,
   ) {
     const request = client.request(url, { method, headers, agent, lookup, signal })
-    let hasConnected = false
+    // What a timeout means depends on how far the connection has come.
+    let timeoutCode: NodeFailureCode = 'connect-failed'
     request.once('socket', (socket) => {
-      hasConnected = !socket.connecting
-      if (!hasConnected)
-        socket.once('connect', () => {
-          hasConnected = true
-        })
+      if (!socket.connecting) timeoutCode = 'response-timeout'
+      else
+        socket
+          .once('connect', () => {
+            timeoutCode = client === https ? 'tls-timeout' : 'response-timeout'
+          })
+          .once('secureConnect', () => {
+            timeoutCode = 'response-timeout'
+          })
     })
     try {
       return await readResponse(request.end(body))
     } catch (error) {
       if (!signal.aborted) throw error
-      throw new ProbeError(
-        isResolving ? { code: 'dns-error', timeoutMs } : toTimeoutFailure(hasConnected, timeoutMs),
-      )
+      throw new ProbeError({ code: isResolving ? 'dns-error' : timeoutCode, timeoutMs })
     }
   }
   return { send, close: () => agent.destroy() }

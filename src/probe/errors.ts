@@ -19,6 +19,7 @@ const PATTERNS: [RegExp, NodeFailureCode][] = [
   [/connect (EPERM|EACCES|EINVAL|EADDRNOTAVAIL)/, 'connect-blocked'],
   [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
   [/wrong.version/i, 'expects-http'],
+  [/SSL routines/, 'tls-failed'],
   [/HPE_/, 'not-http'],
   [/CERT|UNABLE_TO/, 'bad-certificate'],
 ]
@@ -34,5 +35,6 @@ export function classifyError(error: unknown): Failure {
   return { code: match?.[1] ?? 'request-failed', error: message && shorten(message) }
 }
 
-/** Drops the address of a socket that was never bound. */
-const shorten = (message: string): string => message.replace(/ - Local \(.*\)$/, '')
+/** Keeps only the reason of an OpenSSL error, and drops the address of a socket that was never bound. */
+const shorten = (message: string): string =>
+  /SSL routines:[^:]*:([^:]+)/.exec(message)?.[1] ?? message.replace(/ - Local \(.*\)$/, '')

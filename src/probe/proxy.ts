@@ -48,7 +48,7 @@ export function connectThroughProxy(
 function classifyProxyError(error: unknown, { signal, timeoutMs }: Deadline): Failure {
   if (signal.aborted) return { code: 'proxy-upstream-error', timeoutMs }
   const failure = classifyError(error)
-  if (failure.code === 'bad-certificate') return failure
+  if (failure.code === 'bad-certificate' || failure.code === 'tls-failed') return failure
 
   // undici reports the status of a failed CONNECT only in its message.
   const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.error ?? '')?.[1])

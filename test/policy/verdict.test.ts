@@ -53,6 +53,7 @@ test('`queues` excuses exactly these failures', () => {
       'response-timeout',
       'server-error',
       'sqs-port-closed',
+      'tls-timeout',
       'tunnel-refused',
       'tunnel-reset',
     ].sort(),

@@ -74,6 +74,23 @@ test.concurrent.each([
   expect(await probe(`127.0.0.1:${port}`, '500ms')).toEqual(['timeout', 'response-timeout'])
 })
 
+test('a TLS alert is reported by its reason alone', async () => {
+  const HANDSHAKE_FAILURE = Buffer.of(21, 3, 3, 0, 2, 2, 40)
+  const server = net.createServer((socket) =>
+    socket.once('data', () => socket.end(HANDSHAKE_FAILURE)),
+  )
+  const [{ failure }] = (await poll({ peers: `https://127.0.0.1:${await listen(server)}` })).nodes
+  expect(failure).toEqual({
+    code: 'tls-failed',
+    error: expect.stringMatching(/^\S+ alert handshake failure$/),
+  })
+})
+
+test.concurrent('a TLS handshake that stalls times out', async () => {
+  const port = await listen(net.createServer())
+  expect(await probe(`https://127.0.0.1:${port}`, '500ms')).toEqual(['timeout', 'tls-timeout'])
+})
+
 multiHostTest('a port that drops packets times out', async () => {
   expect(await probe(`127.0.0.9:${await firewalledPort()}`, '200ms')).toEqual([
     'timeout',

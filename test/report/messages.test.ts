@@ -31,6 +31,8 @@ const DETAILS = {
   'connect-blocked': { error: 'connect EPERM 10.0.0.3:9324' },
   'multiple-addresses': { addresses: ['10.0.0.1', '10.0.0.2'] },
   'https-redirect': { location: 'https://kv03/sqs_health' },
+  'tls-timeout': { timeoutMs: 3_000 },
+  'tls-failed': { error: 'tlsv1 unrecognized name' },
   'bad-certificate': { error: 'self-signed certificate' },
   'proxy-error': { error: 'connect ECONNREFUSED 10.0.0.9:3128' },
   'proxy-upstream-error': { timeoutMs: 3_000 },

@@ -1,6 +1,6 @@
 import http2 from 'node:http2'
-import type { Membership, RequestTrace } from '../../model.ts'
-import { type Deadline, toTimeoutFailure } from '../deadline.ts'
+import type { Failure, Membership, RequestTrace } from '../../model.ts'
+import type { Deadline } from '../deadline.ts'
 import { classifyError } from '../errors.ts'
 import { OversizedListError, readMemberList } from './member-list.ts'
 import { connectToRaftPort, type RaftPort } from './socket.ts'
@@ -43,8 +43,8 @@ export async function queryMembers(target: RaftPort, nodeDeadline: Deadline): Pr
     return finish({ members: await readMemberList(stream, hostname) })
   } catch (error) {
     if (error instanceof OversizedListError) return finish({ members: [], isOversized: true })
-    const cause = signal.aborted
-      ? toTimeoutFailure(session !== undefined, timeoutMs)
+    const cause: Failure = signal.aborted
+      ? { code: session ? 'response-timeout' : 'connect-failed', timeoutMs }
       : classifyError(error)
     return finish({ members: [], failure: { code: 'raft-unavailable', raftPort: port, cause } })
   } finally {

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
-import { type Deadline, toTimeoutFailure } from '../deadline.ts'
+import type { Deadline } from '../deadline.ts'
 import { lookupAnyHost, stripBrackets } from '../dns.ts'
 import { ProbeError } from '../errors.ts'
 
@@ -73,5 +73,5 @@ async function giveUpAfter(timeoutMs: number, signal: AbortSignal): Promise<neve
   await sleep(timeoutMs, undefined, { signal })
   // Timers fire before pending connect events, so after a stall, an open port would look firewalled.
   await setImmediate()
-  throw new ProbeError(toTimeoutFailure(false, timeoutMs))
+  throw new ProbeError({ code: 'connect-failed', timeoutMs })
 }

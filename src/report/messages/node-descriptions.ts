@@ -62,6 +62,10 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
     STATUS.notResponding,
     ({ timeout }) => `Connected, but no complete response within ${timeout}`,
   ],
+  'tls-timeout': [
+    STATUS.notResponding,
+    ({ timeout }) => `Connected, but the TLS handshake did not finish within ${timeout}`,
+  ],
   'connect-failed': [
     STATUS.notResponding,
     ({ error, timeout }) =>
@@ -77,6 +81,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   'member-dns-error': [STATUS.unreachable, unresolved],
   'expects-http': [STATUS.protocolError, () => 'The port does not speak TLS'],
   'not-http': [STATUS.protocolError, () => 'The port does not speak HTTP/1.1'],
+  'tls-failed': [STATUS.unreachable, ({ error }) => `The TLS handshake failed: ${error}`],
   'bad-certificate': [STATUS.unreachable, ({ error }) => `TLS certificate rejected: ${error}`],
   'proxy-error': [STATUS.unreachable, ({ error, quote }) => `Proxy error: ${error}${quote}`],
   'proxy-upstream-error': [STATUS.unreachable, viaProxy],

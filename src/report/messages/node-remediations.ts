@@ -66,6 +66,8 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
     `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
   'response-timeout': (context) =>
     `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
+  'tls-timeout': (context) =>
+    `elastickv has no TLS, so check the reverse proxy at that address, and read its log. ${networkGuide(context)}`,
   'connect-failed': (context) =>
     `Check whether the host is up. If it is, look for a firewall between it and ${runner(context)}. ${downRunbook(context)}`,
   'server-error': (context) =>
@@ -91,6 +93,8 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
   'https-redirect': (context) =>
     `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
   'not-http': (context, nodes) => `It may be the Raft port. ${useSqsPort(context, nodes)}`,
+  'tls-failed': (context) =>
+    `elastickv has no TLS, so check that the reverse proxy at that address serves this hostname, and requires no client certificate. ${networkGuide(context)}`,
   'bad-certificate': (context) =>
     `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
   'proxy-error': bypassProxy,
