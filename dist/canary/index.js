@@ -30878,7 +30878,7 @@ function checkCredentials(context) {
 function describeScope({ outcome, nodes, discovery }, context) {
     const peers = (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'peers');
     if (discovery === 'members') {
-        const discovered = nodes.filter(({ isListed }) => !isListed);
+        const discovered = nodes.filter(({ isListed, failure }) => !isListed && failure?.code !== 'member-dns-error');
         const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error');
         const pronoun = discovered.length === 1 ? 'it' : 'them';
         return discovered.length > 0
@@ -31177,10 +31177,10 @@ const REMEDIATIONS = {
     'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
     'all-refused': (context) => `Every node refused the connection, so the port may be wrong. Compare ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
-    'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting. First check its \`--sqsAddress\` flag, which may be missing or have another port. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
+    'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting. First check that it has an \`--sqsAddress\` flag, with the same port as ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'default-port')} or ${peers(context)}. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
     'tunnel-refused': () => 'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
     reset: checkProcess,
-    'tunnel-reset': (context) => `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
+    'tunnel-reset': (context) => `If this is an SSH tunnel, check that its target is the node's \`--sqsAddress\`, and that sshd allows it (\`AllowTcpForwarding\`, and the key's \`permitopen\`). If so, check whether elastickv is running there. ${downRunbook(context)}`,
     'response-timeout': (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
     'tls-timeout': (context) => `elastickv has no TLS, so check the reverse proxy at that address, and read its log. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`,
     'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}. ${downRunbook(context)}`,
@@ -31191,7 +31191,7 @@ const REMEDIATIONS = {
     'connect-blocked': (context) => `Check the outbound firewall rules and the routes of ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`,
     'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes.`,
     'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
-    'member-dns-error': (context) => `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)} can resolve.`,
+    'member-dns-error': (context) => `The cluster uses a name that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)} can't resolve, such as a container's. Add any missing node to ${peers(context)}. If the cluster only has other names for the listed nodes, and the list is complete, set ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'raft-port', 'none')}.`,
     'expects-http': (context, nodes) => `${useScheme('http')(context, nodes)} If you expected TLS, use the address of your reverse proxy instead.`,
     'expects-https': useScheme('https'),
     'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
@@ -31212,7 +31212,12 @@ const REMEDIATIONS = {
             ? `${checkSpelling} Don't upgrade yet: resolve the other problems first.`
             : `${checkSpelling} If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`;
     },
-    'raft-unavailable': (context) => `Check that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'raft-port')} is the port that the nodes use. Never open it to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}: it gives full access to the data. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-raft-port-does-not-answer')}`,
+    'raft-unavailable': (context, _nodes, { discovery }) => {
+        const alternative = discovery === 'unavailable'
+            ? ` If it is, remove ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'raft-port')}, and list every node in ${peers(context)}.`
+            : '';
+        return `Check that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'raft-port')} is the port that the nodes use.${alternative} Never open that port to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}: it gives full access to the data. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-raft-port-does-not-answer')}`;
+    },
 };
 const STEP_IGNORES_DETAIL = [
     'down-after-not-ready',
@@ -31301,7 +31306,9 @@ function describeQueues(verdict) {
     const caveat = groups.has(NOT_CONFIRMED)
         ? " That isn't an all-clear: an old node can hide partitions, and the cluster may have other queues."
         : '';
-    return `Queues: ${clauses.join('; ')}.${caveat}`;
+    const unchecked = groups.get(NOT_CHECKED)?.find((queue) => queue.failure && !(0,_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .isRejected */ .TK)(queue));
+    const reason = unchecked && !(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .isExcusable */ .ZM)(verdict) ? ` ${describeLookupFailure(unchecked)}` : '';
+    return `Queues: ${clauses.join('; ')}.${reason}${caveat}`;
 }
 const PREDICATES = {
     partitioned: { one: 'exists and is partitioned', many: 'exist and are partitioned' },
@@ -31347,15 +31354,14 @@ function explainQueues(verdict, context) {
         return `**Could not confirm that ${names} ${isOne ? 'exists' : 'exist'}.** ${rule} ${explainLookup(queues[0], verdict, context)}`;
     });
 }
-function explainLookup(queue, verdict, context) {
-    const { node, failure } = queue;
-    const step = (0,_lookup_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseOnLookup */ .sU)(queue, verdict, context);
+const explainLookup = (queue, verdict, context) => `${describeLookupFailure(queue)} ${(0,_lookup_remediations_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseOnLookup */ .sU)(queue, verdict, context)}`.trim();
+function describeLookupFailure({ node, failure }) {
     if (!node || !failure)
-        return step;
+        return '';
     const reason = failure.statusCode
         ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_9__/* .untrusted */ .bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
         : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_10__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .describeFailure */ .Ic)(failure));
-    return `The lookup on ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNode */ .et)(node)} failed: ${reason}. ${step}`;
+    return `The lookup on ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNode */ .et)(node)} failed: ${reason}.`;
 }
 
 

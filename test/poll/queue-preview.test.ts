@@ -44,6 +44,11 @@ test.each([
   expect(warnings.join()).toMatch(warning)
 })
 
+test('a lookup that fails on ready nodes says why', async () => {
+  const { notes } = await check(['ready', 'ready'], { n1: NO_LEADER, n2: NO_LEADER })
+  expect(notes).toEqual([expect.stringMatching(/couldn't be checked.*HTTP 503 no raft leader/)])
+})
+
 test('a rejection is no warning if another node answered before it ran out of time', () => {
   const queues = [
     { name: 'a.fifo', state: 'partitioned' },

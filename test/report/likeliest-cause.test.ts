@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 import { classifyError } from '../../src/probe/errors.ts'
 import { advise } from '../../src/report/advice-list.ts'
+import { describeVerdict } from '../../src/report/verdict-report.ts'
 import { contextOf } from '../builders/inputs.ts'
 import {
   DOWN,
+  discovered,
   failing,
   listed,
   membersAt,
@@ -70,4 +72,36 @@ test('only a plain `ok` through a reverse proxy adds `Accept` to the warning abo
   expect(adviceOnOld('https://proxy/kv2', OLD)).toMatch(/too old.*`Accept`.*lost now/s)
   expect(adviceOnOld('https://proxy/kv2', NO_CAPABILITY)).not.toContain('Accept')
   expect(adviceOnOld('kv2', OLD)).not.toContain('Accept')
+})
+
+test('a tunnel that resets may be forbidden by sshd', () => {
+  const tunnel = listed('127.0.0.1:9002', { ...failing('unreachable', 'reset'), name: 'kv2' })
+  expect(adviceOn([listed('kv1'), tunnel]).join()).toMatch(/AllowTcpForwarding.*permitopen/)
+})
+
+test('SQS ports that refuse beside Raft ports that answer point at `default-port`', () => {
+  const members = membersAt('kv1', 'kv2')
+  const nodes = ['kv1', 'kv2'].map((host) => listed(host, { ...DOWN, members }))
+  expect(adviceOn(nodes).join()).toContain('`default-port`')
+})
+
+test('removing `raft-port` is offered only if no node answers there', () => {
+  const adviceWith = (members) =>
+    adviceOn([listed('kv1', { members }), listed('kv2')], { mode: 'strict' }).join()
+  expect(adviceWith([])).toContain('remove `raft-port`')
+  expect(adviceWith(membersAt('kv1', 'kv2'))).not.toContain('remove')
+})
+
+test('nodes that know each other by container names fail, and are told about `raft-port: none`', () => {
+  const names = ['c1', 'c2', 'c3']
+  const verdict = verdictOf([
+    // Each reports itself as 0.0.0.0, which stands for its own host.
+    ...names.map((_, n) => listed(`kv${n}`, { members: membersAt(...names.with(n, `kv${n}`)) })),
+    ...names.map((name) => discovered(name, failing('unreachable', 'dns-error'))),
+  ])
+  expect(describeVerdict(verdict, contextOf())).toMatchObject({
+    tone: 'failure',
+    notes: [],
+    advice: [expect.stringMatching(/listed node.*complete.*`raft-port: none`/)],
+  })
 })

@@ -11,7 +11,10 @@ import { nameNodes } from '../text/names.ts'
 export function describeScope({ outcome, nodes, discovery }: Verdict, context: Context): string {
   const peers = input(context, 'peers')
   if (discovery === 'members') {
-    const discovered = nodes.filter(({ isListed }) => !isListed)
+    // A name that doesn't resolve may belong to a listed node, and has its own advice.
+    const discovered = nodes.filter(
+      ({ isListed, failure }) => !isListed && failure?.code !== 'member-dns-error',
+    )
     const hasUnresolved = nodes.some(({ failure }) => failure?.code === 'dns-error')
     const pronoun = discovered.length === 1 ? 'it' : 'them'
     return discovered.length > 0

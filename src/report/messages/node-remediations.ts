@@ -58,12 +58,12 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
   'all-refused': (context) =>
     `Every node refused the connection, so the port may be wrong. Compare ${input(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'sqs-port-closed': (context) =>
-    `Don't restart elastickv yet: it may still be starting. First check its \`--sqsAddress\` flag, which may be missing or have another port. ${runbook(context, 'the-sqs-port-is-closed')}`,
+    `Don't restart elastickv yet: it may still be starting. First check that it has an \`--sqsAddress\` flag, with the same port as ${input(context, 'default-port')} or ${peers(context)}. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'tunnel-refused': () =>
     'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
   reset: checkProcess,
   'tunnel-reset': (context) =>
-    `If this is an SSH tunnel, compare its target with the node's \`--sqsAddress\` flag. If they match, check whether elastickv is running there. ${downRunbook(context)}`,
+    `If this is an SSH tunnel, check that its target is the node's \`--sqsAddress\`, and that sshd allows it (\`AllowTcpForwarding\`, and the key's \`permitopen\`). If so, check whether elastickv is running there. ${downRunbook(context)}`,
   'response-timeout': (context) =>
     `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${downRunbook(context)}`,
   'tls-timeout': (context) =>
@@ -86,7 +86,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
   'dns-error': (context) =>
     `Check the spelling in ${peers(context)}. If it is correct, connect ${runner(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
   'member-dns-error': (context) =>
-    `The cluster reports this member under that name. Add it to ${peers(context)} with a name or IP address that ${runner(context)} can resolve.`,
+    `The cluster uses a name that ${runner(context)} can't resolve, such as a container's. Add any missing node to ${peers(context)}. If the cluster only has other names for the listed nodes, and the list is complete, set ${input(context, 'raft-port', 'none')}.`,
   'expects-http': (context, nodes) =>
     `${useScheme('http')(context, nodes)} If you expected TLS, use the address of your reverse proxy instead.`,
   'expects-https': useScheme('https'),
@@ -115,8 +115,13 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
       ? `${checkSpelling} Don't upgrade yet: resolve the other problems first.`
       : `${checkSpelling} If it is correct, upgrade one node at a time, and only while all other nodes are up. ${runbook(context, 'restart-or-upgrade-nodes')}`
   },
-  'raft-unavailable': (context) =>
-    `Check that ${input(context, 'raft-port')} is the port that the nodes use. Never open it to ${runner(context)}: it gives full access to the data. ${runbook(context, 'a-raft-port-does-not-answer')}`,
+  'raft-unavailable': (context, _nodes, { discovery }) => {
+    const alternative =
+      discovery === 'unavailable'
+        ? ` If it is, remove ${input(context, 'raft-port')}, and list every node in ${peers(context)}.`
+        : ''
+    return `Check that ${input(context, 'raft-port')} is the port that the nodes use.${alternative} Never open that port to ${runner(context)}: it gives full access to the data. ${runbook(context, 'a-raft-port-does-not-answer')}`
+  },
 }
 
 /** The failures whose step is the same whatever the Detail column says. */

@@ -26,7 +26,10 @@ export function describeQueues(verdict: Verdict): string {
   const caveat = groups.has(NOT_CONFIRMED)
     ? " That isn't an all-clear: an old node can hide partitions, and the cluster may have other queues."
     : ''
-  return `Queues: ${clauses.join('; ')}.${caveat}`
+  // During an outage, and for a rejection, the advice or a warning has the reason.
+  const unchecked = groups.get(NOT_CHECKED)?.find((queue) => queue.failure && !isRejected(queue))
+  const reason = unchecked && !isExcusable(verdict) ? ` ${describeLookupFailure(unchecked)}` : ''
+  return `Queues: ${clauses.join('; ')}.${reason}${caveat}`
 }
 
 type Predicate = { one: string; many: string }
@@ -79,12 +82,14 @@ export function explainQueues(verdict: Verdict, context: Context): string[] {
 }
 
 /** Says why a lookup got no definite answer, and what to do. */
-function explainLookup(queue: Queue, verdict: Verdict, context: Context): string {
-  const { node, failure } = queue
-  const step = adviseOnLookup(queue, verdict, context)
-  if (!node || !failure) return step
+const explainLookup = (queue: Queue, verdict: Verdict, context: Context): string =>
+  `${describeLookupFailure(queue)} ${adviseOnLookup(queue, verdict, context)}`.trim()
+
+/** Empty if no node was queried. */
+function describeLookupFailure({ node, failure }: Queue): string {
+  if (!node || !failure) return ''
   const reason = failure.statusCode
     ? untrusted(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
     : lowerFirst(describeFailure(failure))
-  return `The lookup on ${nameNode(node)} failed: ${reason}. ${step}`
+  return `The lookup on ${nameNode(node)} failed: ${reason}.`
 }
