@@ -26839,7 +26839,7 @@ class StepError extends Error {
         this.failure = failure;
     }
 }
-const isProven = ({ steps }) => steps.every(({ failure }) => !failure);
+const isProven = ({ steps, isCanceled }) => !isCanceled && steps.every(({ failure }) => !failure);
 
 
 /***/ }),
@@ -27054,7 +27054,6 @@ const STEP_TITLES = {
     send: 'send messages',
     receive: 'receive messages',
     delete: 'delete the queue',
-    finish: 'finish',
 };
 const toRow = (tone, title, detail) => ({
     tone,
@@ -27074,7 +27073,6 @@ function toStepRow({ name, failure }, gate, inputs) {
         send: `${messageCount} messages, each sent twice, rotating through the nodes`,
         receive: `${messageCount} messages, each exactly once and in group order`,
         delete: `No ${queue} remains`,
-        finish: '',
     };
     return toRow('success', title, details[name]);
 }
@@ -27102,15 +27100,18 @@ function describeResult(result, gate, context, timeline) {
             advice: [],
         };
     }
-    const [first] = result.steps.flatMap(({ name, failure }) => failure ? { title: STEP_TITLES[name], failure } : []);
+    const first = result.steps.find(({ failure }) => failure);
+    const failure = first?.failure ?? { code: 'canceled' };
+    const advice = [`${describeFailure(failure, inputs)}. ${REMEDIATIONS[failure.code](context)}`];
+    const leftovers = describeLeftovers(result, inputs);
+    if (result.isCanceled || !first)
+        return { ...common, ...run_errors/* CANCELED */.wS, advice, closing: leftovers };
     return {
         ...common,
         tone: 'failure',
-        headline: `Failed: the canary could not ${first?.title}`,
-        advice: first
-            ? [`${describeFailure(first.failure, inputs)}. ${REMEDIATIONS[first.failure.code](context)}`]
-            : [],
-        closing: `${describeLeftovers(result, inputs)} ${run_errors/* HOW_TO_RERUN */["if"]}`,
+        headline: `Failed: the canary could not ${STEP_TITLES[first.name]}`,
+        advice,
+        closing: `${leftovers} ${run_errors/* HOW_TO_RERUN */["if"]}`,
     };
 }
 const describeLeftovers = (result, { queue }) => ({
@@ -27156,7 +27157,7 @@ async function runSteps(nodes, inputs, { leaderDeadline, deletionRetryMs, signal
     const cleanUp = () => (0,_cleanup_js__WEBPACK_IMPORTED_MODULE_1__/* .deleteQueue */ .j)(nodes, inputs, deletionRetryMs);
     await (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .waitForLeader */ .qT)(first, leaderDeadline);
     if (await run('cleanup', cleanUp))
-        return { steps, queue: 'not-created' };
+        return { steps, queue: 'not-created', isCanceled: signal.aborted };
     const failure = (await run('create', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .createQueue */ .y0)(first, partitions))) ??
         (await run('find', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .findQueue */ .LJ)(clients, partitions))) ??
         (await run('send', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .sendMessages */ .bU)(clients, messages))) ??
@@ -27165,10 +27166,8 @@ async function runSteps(nodes, inputs, { leaderDeadline, deletionRetryMs, signal
         await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(1_000);
     const deletionFailure = await run('delete', cleanUp);
     await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(10);
-    if (signal.aborted && !failure && !deletionFailure)
-        await run('finish', () => Promise.reject(new _model_js__WEBPACK_IMPORTED_MODULE_4__/* .StepError */ .z({ code: 'canceled' })));
     const mayRemain = deletionFailure || (failure && (0,_errors_js__WEBPACK_IMPORTED_MODULE_3__/* .mayStillCreateQueue */ .vk)(failure));
-    return { steps, queue: mayRemain ? 'may-remain' : 'deleted' };
+    return { steps, queue: mayRemain ? 'may-remain' : 'deleted', isCanceled: signal.aborted };
 }
 const toFailure = (error) => error instanceof _model_js__WEBPACK_IMPORTED_MODULE_4__/* .StepError */ .z ? error.failure : { code: 'other', evidence: `${error}` };
 

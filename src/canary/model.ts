@@ -48,8 +48,8 @@ export class StepError extends Error {
   }
 }
 
-/** The steps, in order. `finish` appears only if the run is canceled after all others succeeded. */
-export type StepName = 'cleanup' | 'create' | 'find' | 'send' | 'receive' | 'delete' | 'finish'
+/** The steps, in order. */
+export type StepName = 'cleanup' | 'create' | 'find' | 'send' | 'receive' | 'delete'
 
 /** A finished step. */
 export interface Step {
@@ -62,7 +62,9 @@ export interface Step {
 export interface CanaryResult {
   steps: Step[]
   queue: 'not-created' | 'deleted' | 'may-remain'
+  isCanceled: boolean
 }
 
-/** The cluster is proven if no step failed. */
-export const isProven = ({ steps }: CanaryResult): boolean => steps.every(({ failure }) => !failure)
+/** The cluster is proven if no step failed, and the run was not canceled. */
+export const isProven = ({ steps, isCanceled }: CanaryResult): boolean =>
+  !isCanceled && steps.every(({ failure }) => !failure)

@@ -2,7 +2,7 @@ import type { Verdict } from '../model.ts'
 import { ICONS } from '../output/job-summary.ts'
 import { summarize } from '../report/messages/headline.ts'
 import { describeMembership, describeScope, warnAboutPeers } from '../report/messages/membership.ts'
-import { HOW_TO_RERUN } from '../report/messages/run-errors.ts'
+import { CANCELED, HOW_TO_RERUN } from '../report/messages/run-errors.ts'
 import type { Report, Row, Timeline, Tone } from '../report/report.ts'
 import { upperFirst } from '../report/text/english.ts'
 import { code } from '../report/text/markdown.ts'
@@ -26,7 +26,6 @@ const STEP_TITLES: Record<StepName, string> = {
   send: 'send messages',
   receive: 'receive messages',
   delete: 'delete the queue',
-  finish: 'finish',
 }
 
 const toRow = (tone: Tone, title: string, detail: string): Row => ({
@@ -52,7 +51,6 @@ export function toStepRow({ name, failure }: Step, gate: Verdict, inputs: Canary
     send: `${messageCount} messages, each sent twice, rotating through the nodes`,
     receive: `${messageCount} messages, each exactly once and in group order`,
     delete: `No ${queue} remains`,
-    finish: '',
   }
   return toRow('success', title, details[name])
 }
@@ -92,17 +90,17 @@ export function describeResult(
   }
 
   // Only the first failure gets advice. A deletion that also fails usually has the same cause.
-  const [first] = result.steps.flatMap(({ name, failure }) =>
-    failure ? { title: STEP_TITLES[name], failure } : [],
-  )
+  const first = result.steps.find(({ failure }) => failure)
+  const failure = first?.failure ?? { code: 'canceled' }
+  const advice = [`${describeFailure(failure, inputs)}. ${REMEDIATIONS[failure.code](context)}`]
+  const leftovers = describeLeftovers(result, inputs)
+  if (result.isCanceled || !first) return { ...common, ...CANCELED, advice, closing: leftovers }
   return {
     ...common,
     tone: 'failure',
-    headline: `Failed: the canary could not ${first?.title}`,
-    advice: first
-      ? [`${describeFailure(first.failure, inputs)}. ${REMEDIATIONS[first.failure.code](context)}`]
-      : [],
-    closing: `${describeLeftovers(result, inputs)} ${HOW_TO_RERUN}`,
+    headline: `Failed: the canary could not ${STEP_TITLES[first.name]}`,
+    advice,
+    closing: `${leftovers} ${HOW_TO_RERUN}`,
   }
 }
 

@@ -54,7 +54,8 @@ export async function runSteps(
   const cleanUp = () => deleteQueue(nodes, inputs, deletionRetryMs)
 
   await waitForLeader(first, leaderDeadline)
-  if (await run('cleanup', cleanUp)) return { steps, queue: 'not-created' }
+  if (await run('cleanup', cleanUp))
+    return { steps, queue: 'not-created', isCanceled: signal.aborted }
 
   const failure =
     (await run('create', () => createQueue(first, partitions))) ??
@@ -68,11 +69,8 @@ export async function runSteps(
 
   // A run that was canceled during its last call proves nothing. Give the signal time to arrive.
   await sleep(10)
-  if (signal.aborted && !failure && !deletionFailure)
-    await run('finish', () => Promise.reject(new StepError({ code: 'canceled' })))
-
   const mayRemain = deletionFailure || (failure && mayStillCreateQueue(failure))
-  return { steps, queue: mayRemain ? 'may-remain' : 'deleted' }
+  return { steps, queue: mayRemain ? 'may-remain' : 'deleted', isCanceled: signal.aborted }
 }
 
 /** Anything but a `StepError` is a bug in the canary. It must not skip the deletion either. */

@@ -45,19 +45,21 @@ test.concurrent('creates nothing if the gate fails', async ({ expect }) => {
   expect([...calls].sort()).toEqual(['Configuration', 'sqs_health'])
 })
 
-test.concurrent('proves nothing if it is canceled, even during its last call', async ({
+test.concurrent('deletes its queue and says that it was canceled, even after a second signal', async ({
   expect,
 }) => {
   const cluster = await startCluster(['ready'], { host }, new FakeCanaryCluster())
   const run = await runAction('canary', cluster.inputs, {}, (child) => {
-    let isDeleted = false
     cluster.before = (call) => {
-      if (isDeleted) for (const signal of ['SIGINT', 'SIGTERM'] as const) child.kill(signal)
-      isDeleted ||= call === 'DeleteQueue'
-      return undefined
+      if (call === 'ListQueueTags') child.kill('SIGTERM')
+      if (call !== 'SendMessage') return
+      child.kill('SIGINT')
+      return new Promise(() => undefined)
     }
   })
-  expect([run.exitCode, run.outputs]).toEqual([1, { proven: 'false' }])
+  expect([run.exitCode, run.outputs, cluster.queue]).toEqual([1, { proven: 'false' }, undefined])
+  expect(run.summary).toMatch(/^## .*Failed: the run was canceled$.*left no queue behind/ms)
+  expect(run.summary).not.toContain('After a fix')
 })
 
 test.concurrent('with `wait`, it waits for a leader before it touches any queue', async ({

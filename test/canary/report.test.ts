@@ -19,3 +19,16 @@ test('the first failure gets the advice, and a queue that may remain is named', 
     closing: expect.stringContaining('may have left `htfifo-canary.fifo`'),
   })
 })
+
+test.each([
+  ['after its last step', undefined, /canceled/],
+  ['after a step failed', { code: 'other', call: 'SendMessage', evidence: 'no' }, /SendMessage/],
+])('a run that is canceled %s says so in the headline', (_, failure, advice) => {
+  const result = { steps: [{ name: 'send', failure }], queue: 'deleted', isCanceled: true }
+  const context = contextOf({}, { inputs: readCanaryInputs(readerOf({ peers: 'kv01' })) })
+  expect(describeResult(result, verdictOf([listed('kv01')]), context)).toMatchObject({
+    headline: 'Failed: the run was canceled',
+    advice: [expect.stringMatching(advice)],
+    closing: 'The canary left no queue behind.',
+  })
+})

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { readCanaryInputs } from '../../src/canary/inputs.ts'
+import { isProven } from '../../src/canary/model.ts'
 import { createMessages } from '../../src/canary/operations.ts'
 import { runSteps } from '../../src/canary/steps.ts'
 import { readerOf } from '../builders/inputs.ts'
@@ -13,15 +14,19 @@ const start = async (changes: Partial<FakeCanaryCluster> = {}) =>
     changes,
   )
 
-/** Runs the steps, and returns their failures and the fate of the queue. */
-async function run(cluster, options = {}) {
+function runCanary(cluster, options = {}) {
   const inputs = readCanaryInputs(readerOf({ ...cluster.inputs, timeout: '20s', partitions: 2 }))
   const defaults = {
     leaderDeadline: 0,
     deletionRetryMs: 10_000,
     signal: new AbortController().signal,
   }
-  const { steps, queue } = await runSteps(inputs.peers, inputs, { ...defaults, ...options })
+  return runSteps(inputs.peers, inputs, { ...defaults, ...options })
+}
+
+/** Runs the steps, and returns their failures and the fate of the queue. */
+async function run(cluster, options = {}) {
+  const { steps, queue } = await runCanary(cluster, options)
   return { failures: steps.flatMap(({ failure }) => failure ?? []), queue }
 }
 
@@ -137,6 +142,14 @@ test.concurrent.each([
   await isDone
   expect(failures).toEqual([{ code: 'canceled', call: canceledCall }])
   expect([queue, cluster.queue]).toEqual([fate, undefined])
+})
+
+test.concurrent('a signal that arrives just after the last response still cancels the run', async () => {
+  const controller = new AbortController()
+  // Node.js handles a signal after the socket events that became ready at the same time.
+  const onStep = ({ name }) => name === 'delete' && setImmediate(() => controller.abort())
+  const result = await runCanary(await start(), { signal: controller.signal, onStep })
+  expect([isProven(result), result.queue]).toEqual([false, 'deleted'])
 })
 
 test.concurrent('creates no queue if the run is canceled while waiting for a leader', async () => {
