@@ -26326,10 +26326,11 @@ async function deleteQueue(nodes, inputs, retryMs) {
     const clients = nodes.map((node) => (0,_client_js__WEBPACK_IMPORTED_MODULE_1__/* .createClient */ .U)(node, { ...inputs, timeoutMs: 3_000 }));
     for (;;) {
         const results = await Promise.allSettled(clients.map(deleteIfListed));
-        const wasListed = results.flatMap((result) => result.status === 'fulfilled' ? [result.value] : []);
+        const states = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
         const errors = results.flatMap((result) => result.status === 'rejected' ? [result.reason] : []);
         const deletionError = errors.find(({ failure }) => failure.call !== 'ListQueues');
-        if (!deletionError && wasListed.length > 0 && !wasListed.includes(true))
+        const isGone = states.includes('gone') || (states.length > 0 && !states.includes('listed'));
+        if (isGone && !deletionError)
             return;
         if (performance.now() >= endsAt) {
             const listError = errors.find(({ failure }) => failure.code !== 'leader-not-mapped') ?? errors[0];
@@ -26341,15 +26342,23 @@ async function deleteQueue(nodes, inputs, retryMs) {
         await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(50);
     }
 }
-async function deleteIfListed({ node, sqs, name, url }) {
+async function deleteIfListed(client) {
+    const { node, sqs, name, url } = client;
     const { QueueUrls = [] } = await sqs.listQueues({ QueueNamePrefix: name });
     if (QueueUrls.length === 0)
-        return false;
-    const { Tags = {} } = await sqs.listQueueTags({ QueueUrl: url });
-    if (!(CANARY_TAG in Tags))
-        throw new _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z({ code: 'foreign-queue', node });
-    await sqs.deleteQueue({ QueueUrl: url });
-    return true;
+        return 'not-listed';
+    try {
+        const { Tags = {} } = await sqs.listQueueTags({ QueueUrl: url });
+        if (!(CANARY_TAG in Tags))
+            throw new _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z({ code: 'foreign-queue', node });
+        await sqs.deleteQueue({ QueueUrl: url });
+        return 'listed';
+    }
+    catch (error) {
+        if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z && error.failure.code === 'queue-changed')
+            return 'gone';
+        throw error;
+    }
 }
 
 

@@ -6,7 +6,7 @@ import { type CanaryInputs, StepError } from './model.ts'
 /** Marks a queue as a canary's. Every release uses this tag, and none touches a queue without it. */
 export const CANARY_TAG = 'htfifo-canary'
 
-/** Deletes the canary's queue through all nodes, and retries until the cluster no longer lists it. */
+/** Deletes the canary's queue through all nodes, and retries until the cluster says that it is gone. */
 export async function deleteQueue(
   nodes: ClusterNode[],
   inputs: CanaryInputs,
@@ -18,15 +18,14 @@ export async function deleteQueue(
   const clients = nodes.map((node) => createClient(node, { ...inputs, timeoutMs: 3_000 }))
   for (;;) {
     const results = await Promise.allSettled(clients.map(deleteIfListed))
-    const wasListed = results.flatMap((result) =>
-      result.status === 'fulfilled' ? [result.value] : [],
-    )
+    const states = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []))
     const errors = results.flatMap((result) =>
       result.status === 'rejected' ? [result.reason as StepError] : [],
     )
-    // Done once a node answers and none lists the queue. Nodes that can't list queues are ignored.
+    // Nodes that can't list queues are ignored.
     const deletionError = errors.find(({ failure }) => failure.call !== 'ListQueues')
-    if (!deletionError && wasListed.length > 0 && !wasListed.includes(true)) return
+    const isGone = states.includes('gone') || (states.length > 0 && !states.includes('listed'))
+    if (isGone && !deletionError) return
     if (performance.now() >= endsAt) {
       // Without --raftSqsMap, only the leader gets as far as checking the credentials.
       const listError =
@@ -42,13 +41,22 @@ export async function deleteQueue(
   }
 }
 
-/** Deletes the queue if the node lists it and a canary created it. Returns whether it was listed. */
-async function deleteIfListed({ node, sqs, name, url }: QueueClient): Promise<boolean> {
+/**
+ * Deletes the queue if the node lists it and a canary created it. After `listed`, only the next
+ * listing proves that it is gone. `gone` means that the call through another node was faster.
+ */
+async function deleteIfListed(client: QueueClient): Promise<'not-listed' | 'listed' | 'gone'> {
+  const { node, sqs, name, url } = client
   // The prefix matches only this queue, because nothing can follow ".fifo".
   const { QueueUrls = [] } = await sqs.listQueues({ QueueNamePrefix: name })
-  if (QueueUrls.length === 0) return false
-  const { Tags = {} } = await sqs.listQueueTags({ QueueUrl: url })
-  if (!(CANARY_TAG in Tags)) throw new StepError({ code: 'foreign-queue', node })
-  await sqs.deleteQueue({ QueueUrl: url })
-  return true // Only the next listing proves that it is gone.
+  if (QueueUrls.length === 0) return 'not-listed'
+  try {
+    const { Tags = {} } = await sqs.listQueueTags({ QueueUrl: url })
+    if (!(CANARY_TAG in Tags)) throw new StepError({ code: 'foreign-queue', node })
+    await sqs.deleteQueue({ QueueUrl: url })
+    return 'listed'
+  } catch (error) {
+    if (error instanceof StepError && error.failure.code === 'queue-changed') return 'gone'
+    throw error
+  }
 }

@@ -216,6 +216,24 @@ test.concurrent('deletes a queue left by an earlier canary, even during a leader
   expect(await run(cluster)).toEqual({ failures: [], queue: 'deleted' })
 })
 
+test.concurrent.each(['ListQueueTags', 'DeleteQueue'])(
+  'the queue counts as deleted if %s finds that another node was faster',
+  async (lateCall) => {
+    const { promise: allListed, resolve: onAllListed } = Promise.withResolvers()
+    const { promise: deleted, resolve: onDeleted } = Promise.withResolvers()
+    let waiting = 0
+    const cluster = await start({
+      before(call, node) {
+        if (node === 'n1') return call === 'DeleteQueue' && allListed.then(onDeleted)
+        if (call !== lateCall) return
+        if (++waiting === 2) onAllListed()
+        return deleted.then(() => 'queue does not exist')
+      },
+    })
+    expect(await run(cluster, { deletionRetryMs: 0 })).toEqual({ failures: [], queue: 'deleted' })
+  },
+)
+
 test.concurrent('never touches a queue that no canary created', async () => {
   const calls = new Set<string>()
   const cluster = await start({
