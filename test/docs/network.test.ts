@@ -1,0 +1,29 @@
+import { mkdtempDisposableSync, readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { runStep } from '../helpers/workflow.ts'
+
+const [, yaml] = /^## SSH tunnels$.*?^```yaml$(.*?)^```$/ms.exec(
+  readFileSync('docs/network.md', 'utf8'),
+)
+// Nothing listens on these ports, whereas a developer's machine may well use 9001.
+const run = parse(yaml)[0].run.replace('port=9001', 'port=1')
+
+// OpenSSH's own messages.
+test.each([
+  ['continues', 'ssh: connect to host kv02.internal port 22: Connection refused'],
+  ['continues', 'ssh: connect to host kv02.internal port 22: Connection timed out'],
+  ['continues', 'ssh: connect to host kv02.internal port 22: No route to host'],
+  ['fails', 'deploy@kv02.internal: Permission denied (publickey).'],
+  ['fails', 'Host key verification failed.'],
+  ['fails', 'ssh: Could not resolve hostname kv02.internal: Name or service not known'],
+])('the step that opens SSH tunnels %s after "%s"', (result, error) => {
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'ssh-'))
+  const stubs = `ssh() { [[ $* != *kv02* ]] || { echo '${error}' >&2; return 255; }; }`
+  expect(runStep({ run }, { env: { RUNNER_TEMP: directory.path }, stubs })).toEqual({
+    exitCode: result === 'fails' ? 1 : 0,
+    log: `${error}\n`,
+  })
+})
