@@ -1,49 +1,37 @@
-import { exec } from 'node:child_process'
 import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { test } from 'vitest'
 import { parse } from 'yaml'
 import { startCluster } from './fakes/cluster.ts'
 import { startLookupCluster } from './fakes/lookup-cluster.ts'
 import { verifySignature } from './fakes/sigv4.ts'
 import { stabilize } from './helpers/format-run.ts'
-import { multiHostTest } from './helpers/multi-host.ts'
 import { preload } from './helpers/preload.ts'
-
-/** The source, unless COMMAND names an installed CLI. */
-const { COMMAND = 'node src/gate.ts', PATH } = process.env
-
-const run = (args, env = {}) =>
-  new Promise((resolve) => {
-    exec(`${COMMAND} ${args}`, { env: { PATH, ...env } }, (error, stdout, stderr) =>
-      resolve({ exitCode: error?.code ?? 0, stdout, stderr }),
-    )
-  })
+import { multiHostTest, test } from './helpers/process.ts'
 
 /** Runs the CLI in a workflow step, and also returns its step outputs. */
-async function runInStep(args, env) {
+async function runInStep(runCli, args, env) {
   using directory = mkdtempDisposableSync(join(tmpdir(), 'cli-'))
   const GITHUB_OUTPUT = join(directory.path, 'outputs')
   writeFileSync(GITHUB_OUTPUT, '')
   return {
-    ...(await run(args, { GITHUB_OUTPUT, ...env })),
+    ...(await runCli(args, { GITHUB_OUTPUT, ...env })),
     outputs: readFileSync(GITHUB_OUTPUT, 'utf8'),
   }
 }
 
 const portsOf = ({ port, raftPort }) => `--default-port ${port} --raft-port=${raftPort}`
 
-multiHostTest.concurrent('prints plain text, and exits 0, 1 or 2', async ({ expect }) => {
+multiHostTest.concurrent('prints plain text, and exits 0, 1 or 2', async ({ expect, runCli }) => {
   const cluster = await startCluster(['ready', 'old'])
   const runs = await Promise.all([
     // A script saved on Windows ends each line with \r.
-    run(`127.0.0.2\r --default-port ${cluster.port}\r --raft-port 1 --raft-port none\r`),
-    run(`127.0.0.2 127.0.0.3 ${portsOf(cluster)}`),
-    run(''),
-    run('kv01 "" kv03 --timeout 5'),
-    run('kv01 --tiemout 5s'),
-    run('kv01 --queues a.fifo b.fifo'),
+    runCli(`127.0.0.2\r --default-port ${cluster.port}\r --raft-port 1 --raft-port none\r`),
+    runCli(`127.0.0.2 127.0.0.3 ${portsOf(cluster)}`),
+    runCli(''),
+    runCli('kv01 "" kv03 --timeout 5'),
+    runCli('kv01 --tiemout 5s'),
+    runCli('kv01 --queues a.fifo b.fifo'),
   ])
   const pages = runs.map(
     ({ exitCode, stdout, stderr }) =>
@@ -54,11 +42,12 @@ multiHostTest.concurrent('prints plain text, and exits 0, 1 or 2', async ({ expe
 
 multiHostTest.concurrent(
   'joins repeated list options, and prints only JSON on stdout',
-  async ({ expect }) => {
+  async ({ expect, runCli }) => {
     const cluster = await startLookupCluster(['ready', 'ready', 'down'])
     const peers = '--peers 127.0.0.2 --peers 127.0.0.3 127.0.0.4'
     const queues = '--queues new.fifo --queues "" --queues orders.fifo --queues orders.fifo'
     const { exitCode, stdout, stderr } = await runInStep(
+      runCli,
       `${peers} ${queues} ${portsOf(cluster)} --json --verbose --wait 1s`,
     )
     expect(exitCode).toBe(1)
@@ -67,29 +56,30 @@ multiHostTest.concurrent(
   },
 )
 
-test.concurrent('prints JSON for invalid options too', async ({ expect }) => {
-  const { exitCode, stdout, outputs } = await runInStep('--json kv01 --nope')
+test.concurrent('prints JSON for invalid options too', async ({ expect, runCli }) => {
+  const { exitCode, stdout, outputs } = await runInStep(runCli, '--json kv01 --nope')
   expect([exitCode, JSON.parse(stdout)]).toMatchObject([2, { outcome: 'failed', nodes: [] }])
   expect(outputs).toMatch(/^all-advertise<<.*\nfalse$/m)
 })
 
 test.concurrent('reads credentials from HTFIFO_*, ignores AWS_*, and never prints the secret', async ({
   expect,
+  runCli,
 }) => {
   const cluster = await startLookupCluster(['ready', 'ready', 'down'], { host: '127.0.0.1' })
   cluster.intercept = (_, request, body) =>
     verifySignature(request, body, { id: 'id', secret: 'hunter2' })
   const args = `${cluster.peers} ${portsOf(cluster)} --queues orders.fifo --verbose`
   const runs = await Promise.all([
-    runInStep(args, {
+    runInStep(runCli, args, {
       HTFIFO_ACCESS_KEY_ID: 'id',
       HTFIFO_SECRET_ACCESS_KEY: 'hunter2',
       AWS_REGION: 'eu-west-1',
     }),
-    run(args, { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'hunter2' }),
-    run(`${args} --secret-access-key=hunter2`),
-    run(`${args} --queues --secret-access-key hunter2/`),
-    run(`${args} --secret-key=hunter2`),
+    runCli(args, { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'hunter2' }),
+    runCli(`${args} --secret-access-key=hunter2`),
+    runCli(`${args} --queues --secret-access-key hunter2/`),
+    runCli(`${args} --secret-key=hunter2`),
   ])
   expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 1, 2, 2, 2])
   expect(JSON.stringify(runs)).not.toMatch(/hunter2|add-mask/)
@@ -97,8 +87,12 @@ test.concurrent('reads credentials from HTFIFO_*, ignores AWS_*, and never print
 
 test.concurrent('--help covers every input, and like --version writes no step outputs', async ({
   expect,
+  runCli,
 }) => {
-  const [help, version] = await Promise.all([runInStep('--help'), runInStep('--version')])
+  const [help, version] = await Promise.all([
+    runInStep(runCli, '--help'),
+    runInStep(runCli, '--version'),
+  ])
   const packageVersion = JSON.parse(readFileSync('package.json', 'utf8')).version
   expect(version).toMatchObject({ exitCode: 0, stdout: `${packageVersion}\n`, outputs: '' })
   expect(help).toMatchObject({ exitCode: 0, outputs: '' })
@@ -114,8 +108,8 @@ test.concurrent.for([
   ['kv01 --help', 0],
   ['-h kv01', 2],
   ['--peers kv01 -h', 2],
-])('`htfifo-gate %s` exits %i', async ([args, exitCode], { expect }) => {
-  const result = await run(args)
+])('`htfifo-gate %s` exits %i', async ([args, exitCode], { expect, runCli }) => {
+  const result = await runCli(args)
   expect(result).toMatchObject(
     exitCode === 0
       ? { exitCode, stdout: expect.stringMatching(/^Usage:/) }
@@ -129,9 +123,9 @@ test.concurrent.for([
   ['21.7.3', 2],
   ['22.0.0', 2],
   ['22.1.0', 0],
-])('on Node.js %s, it exits %i', async ([version, expected], { expect }) => {
+])('on Node.js %s, it exits %i', async ([version, expected], { expect, runCli }) => {
   const { peers } = await startCluster(['ready'], { host: '127.0.0.1' })
-  const { exitCode, stderr } = await run(
+  const { exitCode, stderr } = await runCli(
     `${peers} --raft-port none`,
     preload(`Object.defineProperty(process.versions, 'node', { value: '${version}' })`),
   )

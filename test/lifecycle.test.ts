@@ -1,13 +1,9 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { text } from 'node:stream/consumers'
-import { test } from 'vitest'
 import { FakeCanaryCluster } from './fakes/canary-cluster.ts'
 import { startCluster } from './fakes/cluster.ts'
 import { startLookupCluster } from './fakes/lookup-cluster.ts'
-import { runAction } from './fakes/runner.ts'
 import { formatRun } from './helpers/format-run.ts'
 import { preload } from './helpers/preload.ts'
+import { test } from './helpers/process.ts'
 
 const host = '127.0.0.1'
 const NEVER = new Promise(() => undefined)
@@ -24,12 +20,7 @@ const cancelDuringPoll = (cluster, number, signal) => (child) => {
   }
 }
 
-function startCli(args, env = {}) {
-  const program = process.env.BUNDLES ? 'dist/gate' : 'src/gate.ts'
-  return spawn(process.execPath, [program, '--raft-port=none', ...args], { env })
-}
-
-test.concurrent('a canceled run shows its last finished poll', async ({ expect }) => {
+test.concurrent('a canceled run shows its last finished poll', async ({ expect, runAction }) => {
   const cluster = await startCluster(['old'], { host })
   const inputs = { ...cluster.inputs, timeout: '10m', wait: '10m' }
   const run = await runAction('.', inputs, {}, cancelDuringPoll(cluster, 2, 'SIGINT'))
@@ -42,7 +33,7 @@ test.concurrent.for([
   ['ready', 'advertises'],
 ])(
   'a run canceled during its first lookup fails, and shows a node that is %s',
-  async ([state, status], { expect }) => {
+  async ([state, status], { expect, runAction }) => {
     const cluster = await startLookupCluster(['ready', state], { host })
     const inputs = { ...cluster.inputs, queues: 'orders.fifo', timeout: '10m' }
     const run = await runAction('.', inputs, {}, (child) => {
@@ -61,63 +52,78 @@ test.concurrent.for([
 test.concurrent.for([
   ['.', INITIAL_OUTPUTS],
   ['canary', { proven: 'false' }],
-])('%s says so if it is canceled during its first poll', async ([action, outputs], { expect }) => {
-  const cluster = await startCluster(['ready'], { host })
-  const inputs = { ...cluster.inputs, timeout: '10m' }
-  const run = await runAction(action, inputs, {}, cancelDuringPoll(cluster, 1, 'SIGTERM'))
-  expect(run).toMatchObject({ signal: 'SIGTERM', outputs })
-  expect(headlinesOf(run)).toEqual([expect.stringContaining('canceled')])
-  expect(run.log).toMatch(/^::error title=.*canceled/m)
-})
+])(
+  '%s says so if it is canceled during its first poll',
+  async ([action, outputs], { expect, runAction }) => {
+    const cluster = await startCluster(['ready'], { host })
+    const inputs = { ...cluster.inputs, timeout: '10m' }
+    const run = await runAction(action, inputs, {}, cancelDuringPoll(cluster, 1, 'SIGTERM'))
+    expect(run).toMatchObject({ signal: 'SIGTERM', outputs })
+    expect(headlinesOf(run)).toEqual([expect.stringContaining('canceled')])
+    expect(run.log).toMatch(/^::error title=.*canceled/m)
+  },
+)
 
 /** Makes the document larger than a pipe's buffer. */
 const LONG_LABEL = 'x'.repeat(120_000)
 
-test.concurrent('a canceled CLI prints its whole JSON document', async ({ expect }) => {
+const argumentsFor = ({ peers }) =>
+  `${peers.replace(/(^|,)/g, ` ${LONG_LABEL}`)} --json --raft-port=none --timeout=10m --wait=10m`
+
+test.concurrent('a canceled CLI prints its whole JSON document', async ({ expect, runCli }) => {
   const cluster = await startCluster(['old', 'old', 'old'], { host })
-  const peers = cluster.peers.split(',').map((peer) => LONG_LABEL + peer)
-  const child = startCli([...peers, '--json', '--timeout=10m', '--wait=10m'])
-  cancelDuringPoll(cluster, 2, 'SIGTERM')(child)
-  const [stdout, [, signal]] = await Promise.all([text(child.stdout), once(child, 'exit')])
+  const { signal, stdout } = await runCli(
+    argumentsFor(cluster),
+    {},
+    cancelDuringPoll(cluster, 2, 'SIGTERM'),
+  )
   expect([signal, JSON.parse(stdout)]).toMatchObject([
     'SIGTERM',
     { outcome: 'failed', message: expect.stringContaining('canceled'), nodes: { length: 3 } },
   ])
 })
 
-test.concurrent('a canceled CLI ends even if nobody reads its output', async ({ expect }) => {
+test.concurrent('a canceled CLI ends even if nobody reads its output', async ({
+  expect,
+  runCli,
+}) => {
   const cluster = await startCluster(Array(6).fill('old'), { host })
-  const peers = cluster.peers.split(',').map((peer) => LONG_LABEL + peer)
-  const child = startCli([...peers, '--json', '--timeout=10m', '--wait=10m'])
-  cancelDuringPoll(cluster, 2, 'SIGTERM')(child)
-  expect(await once(child, 'exit')).toEqual([null, 'SIGTERM'])
+  const { signal } = await runCli(argumentsFor(cluster), {}, (child) => {
+    child.stdout.pause()
+    cancelDuringPoll(cluster, 2, 'SIGTERM')(child)
+  })
+  expect(signal).toBe('SIGTERM')
 })
 
-test.concurrent('as PID 1, a canceled CLI exits 143', async ({ expect }) => {
+test.concurrent('as PID 1, a canceled CLI exits 143', async ({ expect, runCli }) => {
   const cluster = await startCluster(['ready'], { host })
   // Like PID 1, this process ignores a signal that it sends to itself.
-  const child = startCli([cluster.peers, '--timeout=10m'], preload('process.kill = () => true'))
-  cancelDuringPoll(cluster, 1, 'SIGTERM')(child)
-  expect(await once(child, 'exit')).toEqual([143, null])
+  const asPid1 = preload('process.kill = () => true')
+  const run = await runCli(
+    `${cluster.peers} --raft-port=none --timeout=10m`,
+    asPid1,
+    cancelDuringPoll(cluster, 1, 'SIGTERM'),
+  )
+  expect(run).toMatchObject({ exitCode: 143, signal: null })
 })
 
 test.concurrent.for([
-  ['ready', 'stdout', 'stderr', 0],
-  ['old', 'stdout', 'stderr', 1],
-  ['ready', 'stderr', 'stdout', 0],
-])('with a node that is %s, a closed %s changes nothing', async (row, { expect }) => {
-  const [state, closed, open, exitCode] = row
+  ['ready', 'stdout', 0],
+  ['old', 'stdout', 1],
+  ['ready', 'stderr', 0],
+])('with a node that is %s, a closed %s changes nothing', async (row, { expect, runCli }) => {
+  const [state, closed, exitCode] = row
   const { peers } = await startCluster([state], { host })
-  const child = startCli([peers, '--verbose'])
-  child[closed].destroy()
-  const [output, exit] = await Promise.all([text(child[open]), once(child, 'exit')])
-  expect(exit).toEqual([exitCode, null])
-  expect(output).not.toMatch(/EPIPE|is a bug|Could not/)
+  const run = await runCli(`${peers} --raft-port=none --timeout=10m --verbose`, {}, (child) =>
+    child[closed].destroy(),
+  )
+  expect(run.exitCode).toBe(exitCode)
+  expect(run.stdout + run.stderr).not.toMatch(/EPIPE|is a bug|Could not/)
 })
 
 test.concurrent.for(['.', 'canary'])(
   "%s blames the container's user, not itself, if it cannot write its outputs",
-  async (action, { expect }) => {
+  async (action, { expect, runAction }) => {
     const run = await runAction(action, { peers: host }, { GITHUB_OUTPUT: '/' })
     expect(run.exitCode).toBe(1)
     expect(run.log).toMatch(/^::error .*GITHUB_OUTPUT.*EISDIR.*container.*user/m)
@@ -127,6 +133,7 @@ test.concurrent.for(['.', 'canary'])(
 
 test.concurrent('no summary claims a pass if the last output cannot be written', async ({
   expect,
+  runAction,
 }) => {
   const { inputs } = await startCluster(['ready'], { host })
   const fullDisk = preload(`import fs from 'node:fs'
@@ -150,10 +157,13 @@ test.concurrent.for([
   ['.', 'htfifo-gate', INITIAL_OUTPUTS],
   ['canary', 'htfifo-gate', { proven: 'false' }],
   ['canary', 'SendMessage', { proven: 'false' }],
-])('%s reports a crash in a callback at %s', async ([action, place, outputs], { expect }) => {
-  const cluster = await startCluster(['ready'], { host }, new FakeCanaryCluster())
-  const run = await runAction(action, cluster.inputs, crashAt(place))
-  expect([run.exitCode, run.outputs, cluster.queue]).toEqual([1, outputs, undefined])
-  expect(run.log).toMatch(/^TypeError: boom\n +at .*^::error .*Please report it/ms)
-  expect(headlinesOf(run)).toEqual([expect.stringContaining('crashed')])
-})
+])(
+  '%s reports a crash in a callback at %s',
+  async ([action, place, outputs], { expect, runAction }) => {
+    const cluster = await startCluster(['ready'], { host }, new FakeCanaryCluster())
+    const run = await runAction(action, cluster.inputs, crashAt(place))
+    expect([run.exitCode, run.outputs, cluster.queue]).toEqual([1, outputs, undefined])
+    expect(run.log).toMatch(/^TypeError: boom\n +at .*^::error .*Please report it/ms)
+    expect(headlinesOf(run)).toEqual([expect.stringContaining('crashed')])
+  },
+)

@@ -1,13 +1,11 @@
-import { test } from 'vitest'
 import { FakeCanaryCluster } from '../fakes/canary-cluster.ts'
 import { startCluster } from '../fakes/cluster.ts'
-import { runAction } from '../fakes/runner.ts'
 import { formatRun } from '../helpers/format-run.ts'
-import { multiHostTest } from '../helpers/multi-host.ts'
+import { multiHostTest, test } from '../helpers/process.ts'
 
 const host = '127.0.0.1'
 
-test.concurrent('passes on a working cluster', async ({ expect }) => {
+test.concurrent('passes on a working cluster', async ({ expect, runAction }) => {
   const cluster = await startCluster(['ready', 'ready', 'ready'], { host }, new FakeCanaryCluster())
   const inputs = {
     // The proxy rules exempt 127.0.0.1, but not 0.0.0.0.
@@ -28,14 +26,17 @@ test.concurrent('passes on a working cluster', async ({ expect }) => {
   await expect(stablePage).toMatchFileSnapshot('../snapshots/canary-passed.md')
 })
 
-multiHostTest.concurrent('names the step that failed, and quotes the error', async ({ expect }) => {
-  const cluster = await startCluster(['ready', 'ready', 'ready'], {}, new FakeCanaryCluster())
-  cluster.before = (call) => call === 'ReceiveMessage' && 'a | `b`\n##[error]c'
-  const run = await runAction('canary', cluster.inputs)
-  await expect(formatRun(run, cluster)).toMatchFileSnapshot('../snapshots/canary-failed.md')
-})
+multiHostTest.concurrent(
+  'names the step that failed, and quotes the error',
+  async ({ expect, runAction }) => {
+    const cluster = await startCluster(['ready', 'ready', 'ready'], {}, new FakeCanaryCluster())
+    cluster.before = (call) => call === 'ReceiveMessage' && 'a | `b`\n##[error]c'
+    const run = await runAction('canary', cluster.inputs)
+    await expect(formatRun(run, cluster)).toMatchFileSnapshot('../snapshots/canary-failed.md')
+  },
+)
 
-test.concurrent('creates nothing if the gate fails', async ({ expect }) => {
+test.concurrent('creates nothing if the gate fails', async ({ expect, runAction }) => {
   const cluster = await startCluster(['ready', 'old'], { host }, new FakeCanaryCluster())
   const calls = new Set<string>()
   cluster.before = (call) => void calls.add(call)
@@ -47,6 +48,7 @@ test.concurrent('creates nothing if the gate fails', async ({ expect }) => {
 
 test.concurrent('deletes its queue and says that it was canceled, even after a second signal', async ({
   expect,
+  runAction,
 }) => {
   const cluster = await startCluster(['ready'], { host }, new FakeCanaryCluster())
   const run = await runAction('canary', cluster.inputs, {}, (child) => {
@@ -64,6 +66,7 @@ test.concurrent('deletes its queue and says that it was canceled, even after a s
 
 test.concurrent('with `wait`, it waits for a leader before it touches any queue', async ({
   expect,
+  runAction,
 }) => {
   const cluster = await startCluster(['ready'], { host }, new FakeCanaryCluster())
   const rejections = ['leader proxy error: EOF', 'no raft leader currently available']
