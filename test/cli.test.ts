@@ -2,7 +2,7 @@ import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parse } from 'yaml'
-import { startCluster } from './fakes/cluster.ts'
+import { startCluster, TIMEOUT } from './fakes/cluster.ts'
 import { startLookupCluster } from './fakes/lookup-cluster.ts'
 import { verifySignature } from './fakes/sigv4.ts'
 import { stabilize } from './helpers/format-run.ts'
@@ -20,14 +20,17 @@ async function runInStep(runCli, args, env) {
   }
 }
 
-const portsOf = ({ port, raftPort }) => `--default-port ${port} --raft-port=${raftPort}`
+const optionsFor = ({ port, raftPort }) =>
+  `--default-port ${port} --raft-port=${raftPort} --timeout ${TIMEOUT}`
 
 multiHostTest.concurrent('prints plain text, and exits 0, 1 or 2', async ({ expect, runCli }) => {
   const cluster = await startCluster(['ready', 'old'])
   const runs = await Promise.all([
     // A script saved on Windows ends each line with \r.
-    runCli(`127.0.0.2\r --default-port ${cluster.port}\r --raft-port 1 --raft-port none\r`),
-    runCli(`127.0.0.2 127.0.0.3 ${portsOf(cluster)}`),
+    runCli(
+      `127.0.0.2\r --default-port ${cluster.port}\r --raft-port 1 --raft-port none --timeout 1m\r`,
+    ),
+    runCli(`127.0.0.2 127.0.0.3 ${optionsFor(cluster)}`),
     runCli(''),
     runCli('kv01 "" kv03 --timeout 5'),
     runCli('kv01 --tiemout 5s'),
@@ -48,7 +51,7 @@ multiHostTest.concurrent(
     const queues = '--queues new.fifo --queues "" --queues orders.fifo --queues orders.fifo'
     const { exitCode, stdout, stderr } = await runInStep(
       runCli,
-      `${peers} ${queues} ${portsOf(cluster)} --json --verbose --wait 1s`,
+      `${peers} ${queues} ${optionsFor(cluster)} --json --verbose --wait 1s`,
     )
     expect(exitCode).toBe(1)
     expect(stderr).toMatch(/^debug: GET /m)
@@ -69,7 +72,7 @@ test.concurrent('reads credentials from HTFIFO_*, ignores AWS_*, and never print
   const cluster = await startLookupCluster(['ready', 'ready', 'down'], { host: '127.0.0.1' })
   cluster.intercept = (_, request, body) =>
     verifySignature(request, body, { id: 'id', secret: 'hunter2' })
-  const args = `${cluster.peers} ${portsOf(cluster)} --queues orders.fifo --verbose`
+  const args = `${cluster.peers} ${optionsFor(cluster)} --queues orders.fifo --verbose`
   const runs = await Promise.all([
     runInStep(runCli, args, {
       HTFIFO_ACCESS_KEY_ID: 'id',
@@ -126,7 +129,7 @@ test.concurrent.for([
 ])('on Node.js %s, it exits %i', async ([version, expected], { expect, runCli }) => {
   const { peers } = await startCluster(['ready'], { host: '127.0.0.1' })
   const { exitCode, stderr } = await runCli(
-    `${peers} --raft-port none`,
+    `${peers} --raft-port none --timeout ${TIMEOUT}`,
     preload(`Object.defineProperty(process.versions, 'node', { value: '${version}' })`),
   )
   expect([exitCode, stderr.includes('needs Node.js')]).toEqual([expected, expected === 2])

@@ -11,6 +11,7 @@ test.concurrent('passes on a working cluster', async ({ expect, runAction }) => 
     // The proxy rules exempt 127.0.0.1, but not 0.0.0.0.
     peers: cluster.peers.replaceAll('127.0.0.1', '0.0.0.0'),
     'raft-port': 'none',
+    timeout: cluster.inputs.timeout,
     'access-key-id': 'masked',
     'secret-access-key': 'hidden',
   }
@@ -75,6 +76,6 @@ test.concurrent('with `wait`, it waits for a leader before it touches any queue'
     if (call === 'ListQueues' && !input.QueueNamePrefix) return rejections.pop()
     return call === 'CreateQueue' && rejections[0]
   }
-  const { outputs, log } = await runAction('canary', { ...cluster.inputs, wait: '1m' })
-  expect(outputs, log).toEqual({ proven: 'true' })
+  const { outputs } = await runAction('canary', { ...cluster.inputs, wait: '1m' })
+  expect(outputs).toEqual({ proven: 'true' })
 })

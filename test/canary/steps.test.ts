@@ -15,7 +15,7 @@ const start = async (changes: Partial<FakeCanaryCluster> = {}) =>
   )
 
 function runCanary(cluster, options = {}) {
-  const inputs = readCanaryInputs(readerOf({ ...cluster.inputs, timeout: '20s', partitions: 2 }))
+  const inputs = readCanaryInputs(readerOf({ ...cluster.inputs, partitions: 2 }))
   const defaults = {
     leaderDeadline: 0,
     deletionRetryMs: 10_000,

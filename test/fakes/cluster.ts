@@ -15,6 +15,9 @@ const HEALTH = {
   down: '',
 }
 
+/** From one minute on, the gate's advice would suggest `wait` instead. */
+export const TIMEOUT = '59s'
+
 export type NodeState = keyof typeof HEALTH
 
 /** An error message that fails a call, or nothing to let it succeed. */
@@ -29,9 +32,14 @@ export class FakeCluster {
   /** The current state of each node, by Raft ID. */
   states: Record<string, NodeState> = {}
 
-  /** The inputs that point an action at this cluster. */
+  /** The inputs that point an action at this cluster, with a timeout that no busy machine exceeds. */
   get inputs() {
-    return { peers: this.peers, 'default-port': this.port, 'raft-port': this.raftPort }
+    return {
+      peers: this.peers,
+      'default-port': this.port,
+      'raft-port': this.raftPort,
+      timeout: TIMEOUT,
+    }
   }
 
   /** Runs before each call, `sqs_health` or `Configuration`. A promise delays the call. */

@@ -3,6 +3,7 @@ import { toReportOutput } from '../../src/output/json.ts'
 import { pollCluster } from '../../src/poll.ts'
 import { connectDirectly } from '../../src/probe/direct.ts'
 import { inputsOf } from '../builders/inputs.ts'
+import { TIMEOUT } from '../fakes/cluster.ts'
 import { startFirewall } from '../fakes/firewall.ts'
 
 /**
@@ -10,7 +11,7 @@ import { startFirewall } from '../fakes/firewall.ts'
  * `raft-port` is set. `bestEffort` queries that port as if it were the default one.
  */
 export function poll(values, { bestEffort = false, connect = connectDirectly, onRetry } = {}) {
-  const inputs = inputsOf({ timeout: '20s', 'raft-port': 'none', ...values })
+  const inputs = inputsOf({ timeout: TIMEOUT, 'raft-port': 'none', ...values })
   if (bestEffort) inputs.raft = { ...inputs.raft, mode: 'best-effort' }
   return pollCluster(inputs, { connect }, { onRetry })
 }

@@ -102,7 +102,7 @@ test('the resolver is tuned for the node count and timeout, unless the user has 
   for (const name of names) vi.stubEnv(name, undefined)
   resolveTo(V4)
   await failureOf(`kv:${port}`)
-  expect(settings()).toEqual(['32', 'timeout:1 attempts:20'])
+  expect(settings()).toEqual(['32', 'timeout:1 attempts:59'])
 
   for (const name of names) vi.stubEnv(name, undefined)
   configureDns(10, 2_500)
