@@ -1,25 +1,26 @@
 import dns from 'node:dns'
 import { syncBuiltinESMExports } from 'node:module'
 import net from 'node:net'
-import { afterAll, beforeAll, expect, vi } from 'vitest'
+import { afterAll, beforeEach, expect, vi } from 'vitest'
 import { configureDns, resolveAddress } from '../../src/probe/dns.ts'
 import { type FakeCluster, startCluster } from '../fakes/cluster.ts'
 import { multiHostTest as test } from '../helpers/multi-host.ts'
 import { poll, statusesOf } from '../helpers/poll.ts'
 
+const lookup = vi.spyOn(dns, 'lookup')
 let cluster: FakeCluster
 let port: number
 
-beforeAll(async () => {
+beforeEach(async () => {
+  lookup.mockReset()
   cluster = await startCluster(['ready', 'ready'])
   port = cluster.port
+  lookup.mockClear() // Listening looks addresses up too.
 })
 
 const V4 = { address: '127.0.0.2', family: 4 }
 const OTHER_V4 = { address: '127.0.0.3', family: 4 }
 const V6 = { address: '::1', family: 6 }
-
-const lookup = vi.spyOn(dns, 'lookup')
 
 /** Makes every name resolve to these addresses, or fail without any. */
 function resolveTo(...addresses) {
