@@ -10,6 +10,7 @@ import { field, frame } from '../fakes/grpc.ts'
 
 /** The binary to test, and optionally one that predates the capability list. */
 export const { ELASTICKV = '', ELASTICKV_OLD = '' } = process.env
+if (!ELASTICKV) throw new Error('Set ELASTICKV to the path of an elastickv binary.')
 
 /** The hosts of n1, n2 and so on, all on the default ports. The first three bootstrap the cluster. */
 export const HOSTS = ['127.0.0.2', '127.0.0.3', '127.0.0.4', '127.0.0.5']

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect } from 'vitest'
 
-/** Set SEED to explore other cases, and RUNS to try more of them. */
-const { SEED = 1, RUNS = 1_000 } = process.env
-const OPTIONS = { seed: Number(SEED), numRuns: Number(RUNS) }
+/** Set FC_SEED to explore other cases, and FC_RUNS to try more of them. */
+const { FC_SEED = 1, FC_RUNS = 1_000 } = process.env
+const OPTIONS = { seed: Number(FC_SEED), numRuns: Number(FC_RUNS) }
 
 const SKIP = Symbol('the precondition is not met')
 
