@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseHealth } from '../../src/probe/health.ts'
+import { intercept } from '../helpers/nock.ts'
+import { poll } from '../helpers/poll.ts'
 
 const READY = '{"capabilities":["htfifo"]}'
 
@@ -22,7 +24,7 @@ test.each([
   ['{"capabilities":["htfifo"', 'malformed'],
   ['{"capabilities":"htfifo"}', 'malformed'],
   ['{"capabilities":["htfifo",1]}', 'malformed'],
-])('%j is %s', (text, status) => {
+])('the body %j has the status %s', (text, status) => {
   expect(parse(200, text).status).toBe(status)
 })
 
@@ -44,21 +46,41 @@ test.each(['{"toString":1}', '{"state":"loading"}'])(
   },
 )
 
+const ORIGIN = 'http://127.0.0.1:9324'
+const probe = async (peers = ORIGIN) => (await poll({ peers })).nodes[0].health
+
+test('the probe is an anonymous GET that asks for JSON, even behind HTTPS and a path', async () => {
+  const reqheaders = { accept: 'application/json', 'user-agent': 'htfifo-gate' }
+  intercept('https://127.0.0.1', { reqheaders, badheaders: ['authorization'] })
+    .get('/kv1/sqs_health')
+    .reply(200, READY)
+  expect(await probe('https://127.0.0.1/kv1')).toMatchObject({ status: 'advertises' })
+})
+
 test.each([
-  [203, '', READY, 'unexpected-status'],
-  [404, '', '', 'unexpected-status'],
-  [400, '', '', 'unexpected-status'],
-  [401, '', '', 'login-required'],
-  [403, '', '', 'login-required'],
-  [302, '/login', READY, 'login-required'],
-  [302, 'https://kv1/sqs_health', '', 'https-redirect'],
-  [400, '', 'The plain HTTP request was sent to HTTPS port', 'expects-https'],
-  [500, '', READY, 'server-error'],
-])('HTTP %i %s %s is %s', (statusCode, location, text, code) => {
-  expect(parse(statusCode, text, { location })).toMatchObject({
-    status: 'http-error',
-    failure: { code },
-  })
+  [203, READY, 'unexpected-status'],
+  [404, '', 'unexpected-status'],
+  [400, '', 'unexpected-status'],
+  [401, '', 'login-required'],
+  [403, '', 'login-required'],
+  [400, 'The plain HTTP request was sent to HTTPS port', 'expects-https'],
+  [500, READY, 'server-error'],
+  [503, '', 'server-error'],
+])('HTTP %i with the body %j fails as %s', async (statusCode, body, code) => {
+  intercept(ORIGIN).get('/sqs_health').reply(statusCode, body)
+  expect(await probe()).toMatchObject({ status: 'http-error', failure: { code, statusCode } })
+})
+
+test.each([
+  ['/login', 'login-required'],
+  ['https://127.0.0.1/sqs_health', 'https-redirect'],
+])('a redirect to %s is not followed, and fails as %s', async (location, code) => {
+  intercept(ORIGIN)
+    .get('/sqs_health')
+    .reply(302, READY, { location })
+    .get('/login')
+    .reply(200, READY)
+  expect(await probe()).toMatchObject({ status: 'http-error', failure: { code, location } })
 })
 
 test.each([
@@ -68,7 +90,7 @@ test.each([
   [500, '', 'proxy-upstream-error'],
   [403, '', 'proxy-error'],
   [200, 'Please log in', 'invalid-body'],
-])("HTTP %i %s through the runner's proxy is %s", (statusCode, text, code) => {
+])("through the runner's proxy, HTTP %i with the body %j fails as %s", (statusCode, text, code) => {
   expect(parse(statusCode, text, { mayBeFromProxy: true }).failure.code).toBe(code)
 })
 

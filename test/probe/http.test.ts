@@ -3,15 +3,13 @@ import http from 'node:http'
 import http2 from 'node:http2'
 import https from 'node:https'
 import net from 'node:net'
-import nock from 'nock'
 import { expect, test } from 'vitest'
 import { createCertificate } from '../builders/certificate.ts'
 import { listen } from '../fakes/listen.ts'
 import { multiHostTest } from '../helpers/multi-host.ts'
 import { firewalledPort, poll } from '../helpers/poll.ts'
 
-// All tests but one use real sockets.
-nock.restore()
+// Here, the socket is the subject. health.test.ts covers what the responses mean.
 
 const READY = '{"capabilities":["htfifo"]}'
 
@@ -50,8 +48,6 @@ test.each([
     'http-error',
     'unexpected-status',
   ],
-  ['returns 503', 'http', () => respondWith(503), 'http-error', 'server-error'],
-  ['is another service', 'http', () => respondWith(200, '<html>'), 'malformed', 'invalid-body'],
   [
     'sends 1,026 bytes and then hangs',
     'http',
@@ -59,12 +55,15 @@ test.each([
     'malformed',
     'oversized-body',
   ],
-])('a server that %s', async (_, scheme, createServer, status, code) => {
-  expect(await probe(`${scheme}://127.0.0.1:${await listen(createServer())}`)).toEqual([
-    status,
-    code,
-  ])
-})
+])(
+  'a server that %s is reported with that reason',
+  async (_, scheme, createServer, status, code) => {
+    expect(await probe(`${scheme}://127.0.0.1:${await listen(createServer())}`)).toEqual([
+      status,
+      code,
+    ])
+  },
+)
 
 test.concurrent.each([
   ['never responds', () => undefined],
@@ -105,14 +104,6 @@ test('a closed port refuses the connection', async () => {
   expect(await probe(`127.0.0.1:${port}`)).toEqual(['unreachable', 'refused'])
 })
 
-test('redirects are not followed', async () => {
-  const server = http.createServer(({ url }, response) => {
-    if (url === '/sqs_health') response.writeHead(302, { location: '/ready' }).end()
-    else response.end(READY)
-  })
-  expect(await probe(`127.0.0.1:${await listen(server)}`)).toEqual(['http-error', 'login-required'])
-})
-
 test('the connection is closed after the probe', async () => {
   const server = Object.assign(respondWith(200, READY), { keepAliveTimeout: 0 })
   const closed = new Promise((resolve) =>
@@ -120,12 +111,4 @@ test('the connection is closed after the probe', async () => {
   )
   expect(await probe(`127.0.0.1:${await listen(server)}`)).toEqual(['advertises', undefined])
   await closed
-})
-
-test('a node can be behind HTTPS and a path', async ({ onTestFinished }) => {
-  nock.activate()
-  onTestFinished(() => nock.restore())
-  const reqheaders = { accept: 'application/json', 'user-agent': /./ }
-  nock('https://127.0.0.1', { reqheaders }).get('/kv1/sqs_health').reply(200, READY)
-  expect(await probe('https://127.0.0.1/kv1')).toEqual(['advertises', undefined])
 })

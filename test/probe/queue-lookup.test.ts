@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { parseLookup } from '../../src/probe/queue-lookup.ts'
+import { connectDirectly } from '../../src/probe/direct.ts'
+import { lookUpQueues } from '../../src/probe/queue-lookup.ts'
+import { inputsOf } from '../builders/inputs.ts'
+import { intercept } from '../helpers/nock.ts'
+
+const ORIGIN = 'http://127.0.0.1:9324'
+const inputs = inputsOf({ peers: ORIGIN, timeout: '1m' })
 
 test.each([
   [200, '{"Attributes":{"PartitionCount":"2"}}', 'partitioned'],
@@ -23,6 +29,16 @@ test.each([
   [403, '<html>Forbidden</html>', 'unexpected-response'],
   [200, '{"capabilities":["htfifo"]}', 'unexpected-response'],
   [200, 'null', 'unexpected-response'],
-])('HTTP %i %s is %s', (statusCode, text, state) => {
-  expect(parseLookup({ response: { statusCode, body: Buffer.from(text) } }).state).toBe(state)
+])('HTTP %i with the body %s leaves the queue in the state %s', async (statusCode, body, state) => {
+  const reqheaders = {
+    'x-amz-target': 'AmazonSQS.GetQueueAttributes',
+    'content-type': 'application/x-amz-json-1.0',
+  }
+  intercept(ORIGIN, { reqheaders })
+    .post('/', JSON.stringify({ QueueUrl: `${ORIGIN}/a.fifo`, AttributeNames: ['PartitionCount'] }))
+    .reply(statusCode, body)
+  const answers = await lookUpQueues(inputs.peers[0], ['a.fifo'], inputs, {
+    connect: connectDirectly,
+  })
+  expect(answers).toMatchObject([{ name: 'a.fifo', state }])
 })
