@@ -59,6 +59,18 @@ multiHostTest.concurrent(
   },
 )
 
+test.concurrent('the CLI warns on stderr about an empty line between nodes', async ({
+  expect,
+  runCli,
+}) => {
+  const cluster = await startCluster(['ready', 'ready'], { host: '127.0.0.1' })
+  const run = await runCli(`${cluster.peers.replace(',', '\n\n')} ${optionsFor(cluster)}`)
+  expect(run).toMatchObject({
+    exitCode: 0,
+    stderr: expect.stringMatching(/^Warning: peers: found an empty line/),
+  })
+})
+
 test.concurrent('prints JSON for invalid options too', async ({ expect, runCli }) => {
   const { exitCode, stdout, outputs } = await runInStep(runCli, '--json kv01 --nope')
   expect([exitCode, JSON.parse(stdout)]).toMatchObject([2, { outcome: 'failed', nodes: [] }])

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest'
+import { SQS } from '@aws-sdk/client-sqs'
+import { expect, test, vi } from 'vitest'
 import { readCanaryInputs } from '../../src/canary/inputs.ts'
 import { isProven } from '../../src/canary/model.ts'
 import { createMessages } from '../../src/canary/operations.ts'
@@ -280,6 +281,17 @@ test.concurrent("creates nothing if no node can list queues, and reports the lea
   const { failures, queue } = await run(cluster, { deletionRetryMs: 0 })
   expect(failures).toMatchObject([{ code: 'unauthorized', call: 'ListQueues' }])
   expect(queue).toBe('not-created')
+})
+
+test('a bug in the canary does not skip the deletion', async ({ onTestFinished }) => {
+  const bug = vi.spyOn(SQS.prototype, 'sendMessage').mockRejectedValue(new TypeError('boom'))
+  onTestFinished(() => bug.mockRestore())
+  const cluster = await start()
+  expect(await run(cluster)).toEqual({
+    failures: [{ code: 'other', evidence: 'TypeError: boom' }],
+    queue: 'deleted',
+  })
+  expect(cluster.queue).toBeUndefined()
 })
 
 test('32 partitions have three messages each', () => {
