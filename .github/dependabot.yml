@@ -12,6 +12,8 @@ updates:
     ignore: # Newer majors don't support our users' Node.js versions, or the bundler.
       - dependency-name: undici
         update-types: [version-update:semver-major]
+      - dependency-name: commander
+        update-types: [version-update:semver-major]
       - dependency-name: typescript
         update-types: [version-update:semver-major]
       - dependency-name: node
