@@ -23,28 +23,31 @@ async function runInStep(runCli, args, env) {
 const optionsFor = ({ port, raftPort }) =>
   `--default-port ${port} --raft-port=${raftPort} --timeout ${TIMEOUT}`
 
-multiHostTest.concurrent('prints plain text, and exits 0, 1 or 2', async ({ expect, runCli }) => {
-  const cluster = await startCluster(['ready', 'old'])
-  const runs = await Promise.all([
-    // A script saved on Windows ends each line with \r.
-    runCli(
-      `127.0.0.2\r --default-port ${cluster.port}\r --raft-port 1 --raft-port none --timeout 1m\r`,
-    ),
-    runCli(`127.0.0.2 127.0.0.3 ${optionsFor(cluster)}`),
-    runCli(''),
-    runCli('kv01 "" kv03 --timeout 5'),
-    runCli('kv01 --tiemout 5s'),
-    runCli('kv01 --queues a.fifo b.fifo'),
-  ])
-  const pages = runs.map(
-    ({ exitCode, stdout, stderr }) =>
-      `--- exit code ${exitCode}\n${stdout}${stderr && `(stderr)\n${stderr}`}`,
-  )
-  await expect(stabilize(pages.join('\n'), cluster)).toMatchFileSnapshot('snapshots/cli.txt')
-})
+multiHostTest.concurrent(
+  'the CLI prints plain text, and exits 0, 1 or 2',
+  async ({ expect, runCli }) => {
+    const cluster = await startCluster(['ready', 'old'])
+    const runs = await Promise.all([
+      // A script saved on Windows ends each line with \r.
+      runCli(
+        `127.0.0.2\r --default-port ${cluster.port}\r --raft-port 1 --raft-port none --timeout 1m\r`,
+      ),
+      runCli(`127.0.0.2 127.0.0.3 ${optionsFor(cluster)}`),
+      runCli(''),
+      runCli('kv01 "" kv03 --timeout 5'),
+      runCli('kv01 --tiemout 5s'),
+      runCli('kv01 --queues a.fifo b.fifo'),
+    ])
+    const pages = runs.map(
+      ({ exitCode, stdout, stderr }) =>
+        `--- exit code ${exitCode}\n${stdout}${stderr && `(stderr)\n${stderr}`}`,
+    )
+    await expect(stabilize(pages.join('\n'), cluster)).toMatchFileSnapshot('snapshots/cli.txt')
+  },
+)
 
 multiHostTest.concurrent(
-  'joins repeated list options, and prints only JSON on stdout',
+  'the CLI joins repeated list options, and prints only JSON on stdout',
   async ({ expect, runCli }) => {
     const cluster = await startLookupCluster(['ready', 'ready', 'down'])
     const peers = '--peers 127.0.0.2 --peers 127.0.0.3 127.0.0.4'
@@ -71,13 +74,13 @@ test.concurrent('the CLI warns on stderr about an empty line between nodes', asy
   })
 })
 
-test.concurrent('prints JSON for invalid options too', async ({ expect, runCli }) => {
+test.concurrent('the CLI prints JSON for invalid options too', async ({ expect, runCli }) => {
   const { exitCode, stdout, outputs } = await runInStep(runCli, '--json kv01 --nope')
   expect([exitCode, JSON.parse(stdout)]).toMatchObject([2, { outcome: 'failed', nodes: [] }])
   expect(outputs).toMatch(/^all-advertise<<.*\nfalse$/m)
 })
 
-test.concurrent('reads credentials from HTFIFO_*, ignores AWS_*, and never prints the secret', async ({
+test.concurrent('the CLI reads credentials from HTFIFO_*, ignores AWS_*, and never prints the secret', async ({
   expect,
   runCli,
 }) => {
@@ -138,7 +141,7 @@ test.concurrent.for([
   ['21.7.3', 2],
   ['22.0.0', 2],
   ['22.1.0', 0],
-])('on Node.js %s, it exits %i', async ([version, expected], { expect, runCli }) => {
+])('on Node.js %s, the CLI exits %i', async ([version, expected], { expect, runCli }) => {
   const { peers } = await startCluster(['ready'], { host: '127.0.0.1' })
   const { exitCode, stderr } = await runCli(
     `${peers} --raft-port none --timeout ${TIMEOUT}`,

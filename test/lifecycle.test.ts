@@ -8,6 +8,7 @@ import { test } from './helpers/process.ts'
 const host = '127.0.0.1'
 const NEVER = new Promise(() => undefined)
 const INITIAL_OUTPUTS = { 'all-advertise': 'false', report: '[]' }
+const DIRECTORIES = { gate: '.', canary: 'canary' }
 const headlinesOf = ({ summary }) => summary.match(/^## .*/gm)
 
 /** Sends a signal during a poll, which then never finishes. */
@@ -50,14 +51,19 @@ test.concurrent.for([
 )
 
 test.concurrent.for([
-  ['.', INITIAL_OUTPUTS],
+  ['gate', INITIAL_OUTPUTS],
   ['canary', { proven: 'false' }],
 ])(
-  '%s says so if it is canceled during its first poll',
+  'the %s says so if it is canceled during its first poll',
   async ([action, outputs], { expect, runAction }) => {
     const cluster = await startCluster(['ready'], { host })
     const inputs = { ...cluster.inputs, timeout: '10m' }
-    const run = await runAction(action, inputs, {}, cancelDuringPoll(cluster, 1, 'SIGTERM'))
+    const run = await runAction(
+      DIRECTORIES[action],
+      inputs,
+      {},
+      cancelDuringPoll(cluster, 1, 'SIGTERM'),
+    )
     expect(run).toMatchObject({ signal: 'SIGTERM', outputs })
     expect(headlinesOf(run)).toEqual([expect.stringContaining('canceled')])
     expect(run.log).toMatch(/^::error title=.*canceled/m)
@@ -121,10 +127,10 @@ test.concurrent.for([
   expect(run.stdout + run.stderr).not.toMatch(/EPIPE|is a bug|Could not/)
 })
 
-test.concurrent.for(['.', 'canary'])(
-  "%s blames the container's user, not itself, if it cannot write its outputs",
+test.concurrent.for(['gate', 'canary'])(
+  "the %s blames the container's user, not itself, if it cannot write its outputs",
   async (action, { expect, runAction }) => {
-    const run = await runAction(action, { peers: host }, { GITHUB_OUTPUT: '/' })
+    const run = await runAction(DIRECTORIES[action], { peers: host }, { GITHUB_OUTPUT: '/' })
     expect(run.exitCode).toBe(1)
     expect(run.log).toMatch(/^::error .*GITHUB_OUTPUT.*EISDIR.*container.*user/m)
     expect(run.log).not.toMatch(/bug|^ +at /m)
@@ -146,6 +152,8 @@ test.concurrent('no summary claims a pass if the last output cannot be written',
   expect(headlinesOf(run)).toEqual([expect.stringContaining('could not write')])
 })
 
+const HEADER_TEXT = { 'the health probe': 'htfifo-gate', SendMessage: 'SendMessage' }
+
 /** Throws from a callback when a request with this text in its headers is sent. */
 const crashAt = (text) =>
   preload(`import channel from 'node:diagnostics_channel'
@@ -154,14 +162,14 @@ const crashAt = (text) =>
     })`)
 
 test.concurrent.for([
-  ['.', 'htfifo-gate', INITIAL_OUTPUTS],
-  ['canary', 'htfifo-gate', { proven: 'false' }],
+  ['gate', 'the health probe', INITIAL_OUTPUTS],
+  ['canary', 'the health probe', { proven: 'false' }],
   ['canary', 'SendMessage', { proven: 'false' }],
 ])(
-  '%s reports a crash in a callback at %s',
+  'the %s reports a crash in a callback during %s',
   async ([action, place, outputs], { expect, runAction }) => {
     const cluster = await startCluster(['ready'], { host }, new FakeCanaryCluster())
-    const run = await runAction(action, cluster.inputs, crashAt(place))
+    const run = await runAction(DIRECTORIES[action], cluster.inputs, crashAt(HEADER_TEXT[place]))
     expect([run.exitCode, run.outputs, cluster.queue]).toEqual([1, outputs, undefined])
     expect(run.log).toMatch(/^TypeError: boom\n +at .*^::error .*Please report it/ms)
     expect(headlinesOf(run)).toEqual([expect.stringContaining('crashed')])

@@ -47,11 +47,11 @@ const DETECTED = [
   ['canceled'],
 ]
 
-test.each(ERRORS)('%s: %s returns "%s"', (code, call, message, type) => {
+test.each(ERRORS)('the failure is %s if %s returns "%s"', (code, call, message, type) => {
   expect(classifyMessage(call, message, type)).toBe(code)
 })
 
-test('every message, on one page', async () => {
+test('every message matches its snapshot', async () => {
   const explain = (code, values) => {
     const [, call, evidence] = [...ERRORS, ...DETECTED].find(([other]) => other === code)
     const inputs = readCanaryInputs(readerOf({ peers: 'kv01', ...values }))

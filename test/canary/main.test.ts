@@ -5,7 +5,7 @@ import { multiHostTest, test } from '../helpers/process.ts'
 
 const host = '127.0.0.1'
 
-test.concurrent('passes on a working cluster', async ({ expect, runAction }) => {
+test.concurrent('the canary passes on a working cluster', async ({ expect, runAction }) => {
   const cluster = await startCluster(['ready', 'ready', 'ready'], { host }, new FakeCanaryCluster())
   const inputs = {
     // The proxy rules exempt 127.0.0.1, but not 0.0.0.0.
@@ -28,7 +28,7 @@ test.concurrent('passes on a working cluster', async ({ expect, runAction }) => 
 })
 
 multiHostTest.concurrent(
-  'names the step that failed, and quotes the error',
+  'the canary names the step that failed, and quotes the error',
   async ({ expect, runAction }) => {
     const cluster = await startCluster(['ready', 'ready', 'ready'], {}, new FakeCanaryCluster())
     cluster.before = (call) => call === 'ReceiveMessage' && 'a | `b`\n##[error]c'
@@ -37,7 +37,7 @@ multiHostTest.concurrent(
   },
 )
 
-test.concurrent('creates nothing if the gate fails', async ({ expect, runAction }) => {
+test.concurrent('the canary creates nothing if the gate fails', async ({ expect, runAction }) => {
   const cluster = await startCluster(['ready', 'old'], { host }, new FakeCanaryCluster())
   const calls = new Set<string>()
   cluster.before = (call) => void calls.add(call)
@@ -47,7 +47,7 @@ test.concurrent('creates nothing if the gate fails', async ({ expect, runAction 
   expect([...calls].sort()).toEqual(['Configuration', 'sqs_health'])
 })
 
-test.concurrent('deletes its queue and says that it was canceled, even after a second signal', async ({
+test.concurrent('the canary deletes its queue and says that it was canceled, even after a second signal', async ({
   expect,
   runAction,
 }) => {
@@ -65,7 +65,7 @@ test.concurrent('deletes its queue and says that it was canceled, even after a s
   expect(run.summary).not.toContain('After a fix')
 })
 
-test.concurrent('with `wait`, it waits for a leader before it touches any queue', async ({
+test.concurrent('with `wait`, the canary waits for a leader before it touches any queue', async ({
   expect,
   runAction,
 }) => {

@@ -114,7 +114,7 @@ test.concurrent.each<[string, Partial<FakeCanaryCluster>, object]>([
     { deliver: (all) => (all.length > 0 ? all : ['B3']) },
     { code: 'wrong-messages', evidence: `${SENT}A1,A2,A3,B1,B2,B3,B3,B3,B3,B3,B3,B3,B3` },
   ],
-])('fails and deletes the queue if %s', async (_, changes, failure) => {
+])('the canary fails and deletes the queue if %s', async (_, changes, failure) => {
   const cluster = await start(changes)
   const { failures, queue } = await run(cluster)
   expect(failures).toEqual([expect.objectContaining(failure)])
@@ -153,7 +153,7 @@ test.concurrent('a signal that arrives just after the last response still cancel
   expect([isProven(result), result.queue]).toEqual([false, 'deleted'])
 })
 
-test.concurrent('creates no queue if the run is canceled while waiting for a leader', async () => {
+test.concurrent('the canary creates no queue if the run is canceled while waiting for a leader', async () => {
   const controller = new AbortController()
   const calls = new Set<string>()
   const cluster = await start({
@@ -174,7 +174,7 @@ test.concurrent('creates no queue if the run is canceled while waiting for a lea
   expect(calls).not.toContain('CreateQueue')
 })
 
-test.concurrent('uses a tagged, partitioned FIFO queue and one group per partition', async () => {
+test.concurrent('the canary uses a tagged, partitioned FIFO queue and one group per partition', async () => {
   const groups = new Set<string>()
   let created: unknown
   const cluster = await start({
@@ -199,7 +199,7 @@ test.concurrent('uses a tagged, partitioned FIFO queue and one group per partiti
   })
 })
 
-test.concurrent('passes if a slow node returns messages only with long polling', async () => {
+test.concurrent('the canary passes if a slow node returns messages only with long polling', async () => {
   const cluster = await start({
     before(call, _, input) {
       if (call === 'ReceiveMessage') this.deliver = (all) => (input?.WaitTimeSeconds ? all : [])
@@ -208,7 +208,7 @@ test.concurrent('passes if a slow node returns messages only with long polling',
   expect(await run(cluster)).toEqual({ failures: [], queue: 'deleted' })
 })
 
-test.concurrent('deletes a queue left by an earlier canary, even during a leader election', async () => {
+test.concurrent('the canary deletes a queue left by an earlier canary, even during a leader election', async () => {
   const rejections = Array(3).fill('no raft leader currently available')
   const cluster = await start({
     queue: queueWith({ 'htfifo-canary': 'true' }),
@@ -235,7 +235,7 @@ test.concurrent.each(['ListQueueTags', 'DeleteQueue'])(
   },
 )
 
-test.concurrent('never touches a queue that no canary created', async () => {
+test.concurrent('the canary never touches a queue that no canary created', async () => {
   const calls = new Set<string>()
   const cluster = await start({
     queue: queueWith({ team: 'orders' }),
@@ -274,7 +274,7 @@ test.concurrent('the queue may remain if the cluster still lists it after deleti
   expect(queue).toBe('may-remain')
 })
 
-test.concurrent("creates nothing if no node can list queues, and reports the leader's error", async () => {
+test.concurrent("the canary creates nothing if no node can list queues, and reports the leader's error", async () => {
   const cluster = await start({
     before: (_, node) => (node === 'n3' ? 'unknown access key' : 'leader address not found'),
   })

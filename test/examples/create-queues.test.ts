@@ -45,6 +45,6 @@ test.each([
   ],
   ['no leader is ever elected', `*) echo 'HTTP 503' ;;`, 1, Array(20).fill(BOTH_NODES).flat()],
   ['the request is rejected', `*) echo 'InvalidAttributeValue HTTP 400' ;;`, 1, ['kv1 orders']],
-])('%s', (_, cases, exitCode, calls) => {
+])('if %s, creating the queues exits $2', (_, cases, exitCode, calls) => {
   expect(create(cases)).toEqual([exitCode, calls])
 })

@@ -58,7 +58,7 @@ function detectOn(branch, BASE, { cwd = repository, env } = {}) {
 }
 
 for (const [n, [result, title]] of PULL_REQUESTS.entries())
-  test(`a pull request that ${title}: ${result}`, () => {
+  test(`for a pull request that ${title}, the result is "${result}"`, () => {
     const inMergeQueue = ['merge', 'squash', 'rebase'].map((method) =>
       detectOn(`${n}/${method}`, `refs/heads/${n}/base`),
     )
@@ -71,7 +71,7 @@ test.each([
   ['queues typo', /^::error::Fix QUEUE_PATHS/],
   ['infra\nqueues\n', /^gated$/],
   ['queues/*.yml', /^gated$/],
-])('QUEUE_PATHS: %j', (QUEUE_PATHS, result) => {
+])('with QUEUE_PATHS set to %j, the result matches %s', (QUEUE_PATHS, result) => {
   expect(detectOn('0/merge', '0/base', { env: { QUEUE_PATHS } })).toMatch(result)
 })
 

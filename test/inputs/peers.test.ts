@@ -22,7 +22,7 @@ test.each([
     'kv1:50051=kv1:9324,[::1]:50051=[::1]:1',
     { 'kv1:50051': 'http://kv1:9324/', '[::1]:50051': 'http://[::1]:1/' },
   ],
-])('%j', (list, nodes) => {
+])('%j is read as %j', (list, nodes) => {
   expect(parse(list)).toEqual(nodes)
 })
 

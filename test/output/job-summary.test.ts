@@ -16,7 +16,7 @@ const many = (length, changesOf) =>
   Array.from({ length }, (_, n) => listed(`kv${n + 1}`, changesOf(n + 1)))
 const queues = [{ name: 'orders.fifo', state: 'partitioned' }]
 
-test('the summary of each kind of result, on one page', async () => {
+test('the summary of each kind of result matches its snapshot', async () => {
   const summaries = {
     'No Raft port answers': summaryOf([listed('kv01'), listed('kv02')]),
     'A single node on the loopback': summaryOf([listed('127.0.0.1')]),

@@ -29,9 +29,9 @@ test('`detail` is empty for ready nodes, and quotes a body only if it survives i
 })
 
 test.each([
-  [{}, ['raft-error', 'raft-error']],
-  [DOWN, ['advertises', 'unreachable']],
-])('a cluster failure marks ready nodes only if all are ready (%#)', (changes, statuses) => {
+  ['marks every node if all are ready', {}, ['raft-error', 'raft-error']],
+  ['marks no node if one is down', DOWN, ['advertises', 'unreachable']],
+])('a cluster failure %s', (_, changes, statuses) => {
   const nodes = reporting(['kv01', 'kv01', 'kv02'], [listed('kv01'), listed('kv02', changes)])
   expect(reportOf(nodes).map(({ status }) => status)).toEqual(statuses)
 })

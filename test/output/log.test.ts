@@ -17,7 +17,7 @@ test.each([
   [true, { NO_COLOR: '1' }, 'Failed\n'],
   [true, { TERM: 'dumb' }, 'Failed\n'],
   [false, {}, 'Failed\n'],
-])('color with isTTY %s and %j', (isTTY, env, text) => {
+])('with isTTY %s and the environment %j, a failure is written as %j', (isTTY, env, text) => {
   expect(capture(isTTY, env, (log) => log.write('Failed', 'failure'))).toBe(text)
 })
 

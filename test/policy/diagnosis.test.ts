@@ -72,7 +72,7 @@ test.each([
     [listed('kv1', withCode('proxy-error', { proxy })), listed('kv2', { proxy })],
     'proxy-error',
   ],
-])('%s', (_, nodes, code) => {
+])('%s is diagnosed as $2', (_, nodes, code) => {
   expect(diagnose(...nodes)).toBe(code)
 })
 
@@ -89,7 +89,7 @@ test.each([
     'refused',
   ],
   ['has an unresolved name', listed('kv2', withCode('connect-failed')), 'connect-failed'],
-])('a listed node is not among the members, and %s', (_, node, code) => {
+])('a listed node that is not a member and %s is diagnosed as $2', (_, node, code) => {
   expect(diagnose(node, listed('10.0.0.1', { members }))).toBe(code)
   // If no listed node is among the members, the membership says nothing about this one.
   expect(diagnose(node, listed('10.0.0.3', { members }), discovered('10.0.0.1'))).not.toBe(

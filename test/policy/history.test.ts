@@ -42,7 +42,7 @@ test.each([
     ],
     'failed',
   ],
-])('a node %s', (_, polls, outcome) => {
+])('if a node %s, the outcome is $2', (_, polls, outcome) => {
   expect(outcomeAfter(...polls)).toBe(outcome)
 })
 

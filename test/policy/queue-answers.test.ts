@@ -47,7 +47,7 @@ test.each([
   [[[{ state: 'missing' }, NO_LEADER], [NO_LEADER]], []],
   [[[{ state: 'not-partitioned' }, NO_LEADER]], []],
   [[[failed('unauthorized', 'login-required'), NO_LEADER]], []],
-])('after the answers %j, retry %j', (answers, names) => {
+])('after the answers %j, the queues to retry are %j', (answers, names) => {
   expect(retry(answers, [listed('kv1'), listed('kv2'), listed('kv3', DOWN)])).toEqual(names)
 })
 
@@ -55,7 +55,7 @@ test.each([
   [3, 2, ['q0']],
   [2, 2, []],
   [1, 2, []],
-])('with %i nodes up and %i down, retry %j', (up, down, names) => {
+])('with %i up and %i down, the queues to retry are %j', (up, down, names) => {
   const nodes = Array.from({ length: up + down }, (_, n) => listed(`kv${n}`, n < up ? {} : DOWN))
   expect(retry([[NO_LEADER]], nodes)).toEqual(names)
 })

@@ -32,7 +32,7 @@ test.each([
   ],
   ['a removed node is still listed, and ready', [listed('kv1'), listed('kv2')], ['kv1'], 'passed'],
   ['no node was probed', [], [], 'failed'],
-])('%s', (_, nodes, hosts, outcome) => {
+])('if %s, the outcome is $3', (_, nodes, hosts, outcome) => {
   expect(verdictOf(reporting(hosts, nodes)).outcome).toBe(outcome)
 })
 

@@ -34,7 +34,7 @@ test.each([
   [3, 'advertises', undefined],
   [5, 'raft-error', 'discovery-incomplete'],
 ])(
-  'in a chain of %i nodes that each report the next, three are probed: %s',
+  'in a chain of %i nodes that each report the next, three are probed, and get the status %s',
   async (length, status, code) => {
     const cluster = await startCluster(Array(length).fill('ready'))
     const probed = []

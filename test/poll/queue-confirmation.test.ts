@@ -24,10 +24,13 @@ test.each([
   [['ready', 'old', 'down'], 'orders.fifo', ['failed', 'partitioned'], 1],
   [['ready', 'ready'], 'new.fifo', ['passed', 'missing'], 2],
   [['ready', 'ready'], '', ['passed'], 0],
-])('nodes %j with queues "%s": %j, after %i lookups', async (states, queues, result, lookups) => {
-  const cluster = await startLookupCluster(states, { host })
-  expect([await release(cluster, queues), cluster.lookups.length]).toEqual([result, lookups])
-})
+])(
+  'the nodes %j and the queues "%s" give %j after %i lookups',
+  async (states, queues, result, lookups) => {
+    const cluster = await startLookupCluster(states, { host })
+    expect([await release(cluster, queues), cluster.lookups.length]).toEqual([result, lookups])
+  },
+)
 
 test('once all queues exist, the gate does not wait for a node that is down', async () => {
   const cluster = await startLookupCluster(ONE_DOWN, { host })
@@ -171,12 +174,17 @@ test.each([
   [{}, 'unauthorized'],
   [{ ...KEY, 'secret-access-key': 'wrong' }, 'unauthorized'],
   [{ ...KEY, region: '' }, 'unauthorized'],
-])('on a cluster that requires authentication, %j finds the queue %s', async (values, state) => {
-  const cluster = await startAuthenticatedCluster()
-  expect(await release(cluster, 'orders.fifo', values)).toContain(state)
-  const healthProbes = cluster.requests.filter(({ method }) => method === 'GET')
-  expect(healthProbes.map(({ headers }) => headers.authorization)).toEqual(Array(3).fill(undefined))
-})
+])(
+  'on a cluster that requires authentication, the inputs %j leave the queue %s',
+  async (values, state) => {
+    const cluster = await startAuthenticatedCluster()
+    expect(await release(cluster, 'orders.fifo', values)).toContain(state)
+    const healthProbes = cluster.requests.filter(({ method }) => method === 'GET')
+    expect(healthProbes.map(({ headers }) => headers.authorization)).toEqual(
+      Array(3).fill(undefined),
+    )
+  },
+)
 
 test('the signature is valid behind a path-stripping reverse proxy', async () => {
   const cluster = await startAuthenticatedCluster()

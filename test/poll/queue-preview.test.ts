@@ -38,11 +38,14 @@ test.each([
   [{ n1: FORBIDDEN }, /^$/],
   [{ n1: NO_LEADER, n2: NO_LEADER }, /^$/],
   [{ n1: THROTTLED, n2: THROTTLED }, /^$/],
-])('ready nodes that answer %j pass without a retry, and warn %s', async (responses, warning) => {
-  const { outcome, lookups, warnings, advice } = await check(['ready', 'ready'], responses)
-  expect([outcome, lookups.length, advice]).toEqual(['passed', 2, []])
-  expect(warnings.join()).toMatch(warning)
-})
+])(
+  'ready nodes that answer %j pass without a retry, and their warnings match %s',
+  async (responses, warning) => {
+    const { outcome, lookups, warnings, advice } = await check(['ready', 'ready'], responses)
+    expect([outcome, lookups.length, advice]).toEqual(['passed', 2, []])
+    expect(warnings.join()).toMatch(warning)
+  },
+)
 
 test('a lookup that fails on ready nodes says why', async () => {
   const { notes } = await check(['ready', 'ready'], { n1: NO_LEADER, n2: NO_LEADER })
@@ -71,18 +74,19 @@ test('the lookup ends after one timeout, and the rest is unchecked', async () =>
   })
 })
 
-test.each([{}, { n1: ORDINARY }, { n2: ORDINARY }])(
-  'if any node reports a partitioned queue, the advice on an old node is urgent (%#)',
-  async (responses) => {
-    const { outcome, advice } = await check(['ready', 'ready', 'old', 'down'], responses)
-    expect([outcome, ...advice]).toEqual([
-      'failed',
-      expect.stringMatching(/too old.*orders\.fifo.*lost now.*don't upgrade yet/),
-      expect.stringContaining('is down'),
-    ])
-    expect(advice[0]).not.toContain('one node at a time')
-  },
-)
+test.each([
+  ['both ready nodes report', {}],
+  ['only the second reports', { n1: ORDINARY }],
+  ['only the first reports', { n2: ORDINARY }],
+])('if %s a partitioned queue, the advice on an old node is urgent', async (_, responses) => {
+  const { outcome, advice } = await check(['ready', 'ready', 'old', 'down'], responses)
+  expect([outcome, ...advice]).toEqual([
+    'failed',
+    expect.stringMatching(/too old.*orders\.fifo.*lost now.*don't upgrade yet/),
+    expect.stringContaining('is down'),
+  ])
+  expect(advice[0]).not.toContain('one node at a time')
+})
 
 test.each([
   ['an ordinary queue', ORDINARY],

@@ -47,7 +47,7 @@ test('a name may have one address of each family', async () => {
     expect(options).toMatchObject({ all: true, order: 'ipv4first' })
 })
 
-test('a name that does not resolve', async () => {
+test('a name that does not resolve is a DNS error', async () => {
   resolveTo()
   expect((await failureOf(`kv:${port}`)).code).toBe('dns-error')
 })

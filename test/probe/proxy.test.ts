@@ -64,7 +64,7 @@ test.each([
     (_, response) => response.writeHead(503).end(),
     'http-error proxy-upstream-error 503',
   ],
-])('a proxy that %s', async (_, listener, result) => {
+])('a proxy that %s gives the result $2', async (_, listener, result) => {
   await useProxy(listener)
   expect(await probe('0.0.0.0')).toEqual([result])
 })
@@ -79,7 +79,7 @@ test.each([
   ['https://0.0.0.0:2', 500, 'passed-with-warning'],
   ['https://0.0.0.0:2', 403, 'failed'],
 ])(
-  'with `queues`, a proxy that passes one node through and answers %s with %i: %s',
+  'with `queues`, if a proxy passes one node through and answers %s with %i, the outcome is %s',
   async (url, status, outcome) => {
     await useProxy(({ method, headers }, response) => {
       if (headers.host === '0.0.0.0:2') response.writeHead(status).end()

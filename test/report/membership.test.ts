@@ -70,9 +70,9 @@ test('two names for one address count once, with a warning that names both', () 
 })
 
 test.each([
-  [{}, DOWN],
-  [DOWN, {}],
-])('a failing name is never merged away (%#)', (second, third) => {
+  ['last', {}, DOWN],
+  ['first', DOWN, {}],
+])('a failing name is never merged away if it is listed %s', (_, second, third) => {
   expect(check([listed('kv1'), at('kv2', second), at('kv3', third)])).toMatchObject({
     outcome: 'failed',
     headline: expect.stringMatching(/1 of 2 .*1 down/),

@@ -84,7 +84,7 @@ function adviceOnQueue({ response, ...queue }, nodes, values) {
   return advise(verdict, contextOf(values)).at(-1)
 }
 
-test('every message, on one page', async () => {
+test('every message matches its snapshot', async () => {
   const oneDown = [listed('kv01'), listed('kv02'), listed('kv03', DOWN)]
   const entries = [
     ...Object.keys(REMEDIATIONS).map((code) => [
@@ -124,9 +124,14 @@ test('nodes with the same failure share an item, and outages come before upgrade
 })
 
 test.each([
-  [OLD, NO_CAPABILITY, /^\*\*`kv1:9324` and `kv2:9324` are too old\.\*\* First check/],
-  [DOWN, failing('unreachable', 'reset'), /^\*\*`kv1:9324` and `kv2:9324` are down\.\*\* Check/],
-])('nodes that need the same step share one sentence (%#)', (first, second, sentence) => {
+  ['too old', OLD, NO_CAPABILITY, /^\*\*`kv1:9324` and `kv2:9324` are too old\.\*\* First check/],
+  [
+    'down',
+    DOWN,
+    failing('unreachable', 'reset'),
+    /^\*\*`kv1:9324` and `kv2:9324` are down\.\*\* Check/,
+  ],
+])('nodes that are %s in different ways share one sentence', (_, first, second, sentence) => {
   const advice = advise(verdictOf([listed('kv1', first), listed('kv2', second)]), contextOf())
   expect(advice).toEqual([expect.stringMatching(sentence)])
 })
@@ -161,14 +166,12 @@ test("the suggested no_proxy keeps the runner's entries", () => {
 })
 
 test.each([
-  [{ timeout: '1m' }, DOWN, true],
-  [{ timeout: '59s' }, DOWN, false],
-  [{ timeout: '1m', wait: '1m' }, DOWN, false],
-  [{ timeout: '1m' }, OLD, false],
-])(
-  'only an outage with a long timeout and no wait gets a pointer to `wait` (%#)',
-  (values, changes, hasPointer) => {
-    const advice = advise(verdictOf([listed('kv1'), listed('kv2', changes)]), contextOf(values))
-    expect(advice.join().includes('`wait: 1m`')).toBe(hasPointer)
-  },
-)
+  ['suggests', 'down', { timeout: '1m' }],
+  ['does not suggest', 'down', { timeout: '59s' }],
+  ['does not suggest', 'down', { timeout: '1m', wait: '1m' }],
+  ['does not suggest', 'too old', { timeout: '1m' }],
+])('the advice %s `wait` if a node is %s and the inputs are %j', (result, state, values) => {
+  const changes = state === 'down' ? DOWN : OLD
+  const advice = advise(verdictOf([listed('kv1'), listed('kv2', changes)]), contextOf(values))
+  expect(advice.join().includes('`wait: 1m`')).toBe(result === 'suggests')
+})

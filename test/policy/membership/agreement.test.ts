@@ -4,9 +4,9 @@ import { listed, membersAt, OLD, verdictOf } from '../../builders/nodes.ts'
 const BOTH = membersAt('kv1', 'kv2')
 
 test.each([
-  ['reports all members', { members: BOTH }, undefined, undefined],
-  ['reports no members', {}, 'raft-unavailable', undefined],
-  ['omits itself', { members: membersAt('kv1') }, 'membership-mismatch', undefined],
+  ['reports all members', { members: BOTH }, 'none', 'none'],
+  ['reports no members', {}, 'raft-unavailable', 'none'],
+  ['omits itself', { members: membersAt('kv1') }, 'membership-mismatch', 'none'],
   [
     'was rebuilt alone',
     { members: membersAt('n2@kv2') },
@@ -20,18 +20,17 @@ test.each([
     'membership-mismatch',
     'membership-mismatch',
   ],
-  [
-    'reads a wildcard address as its own',
-    { members: membersAt('kv2', 'kv2') },
-    undefined,
-    undefined,
-  ],
-])('one node %s', (_, changes, strictCode, bestEffortCode) => {
-  const nodes = [listed('kv1', { members: BOTH }), listed('kv2', changes)]
-  const codes = (mode) => verdictOf(nodes, { mode }).nodes.map(({ failure }) => failure?.code)
-  expect(codes('strict')).toEqual([undefined, strictCode])
-  expect(codes('best-effort')).toEqual([undefined, bestEffortCode])
-})
+  ['reads a wildcard address as its own', { members: membersAt('kv2', 'kv2') }, 'none', 'none'],
+])(
+  'if a node %s, its failure is $2 in strict mode, and otherwise $3',
+  (_, changes, strictCode, bestEffortCode) => {
+    const nodes = [listed('kv1', { members: BOTH }), listed('kv2', changes)]
+    const codes = (mode) =>
+      verdictOf(nodes, { mode }).nodes.map(({ failure }) => failure?.code ?? 'none')
+    expect(codes('strict')).toEqual(['none', strictCode])
+    expect(codes('best-effort')).toEqual(['none', bestEffortCode])
+  },
+)
 
 test('two single-node clusters with the same Raft ID are not mistaken for a rebuilt node', () => {
   const nodes = ['kv1', 'kv2'].map((host) => listed(host, { members: membersAt(host) }))

@@ -5,23 +5,26 @@ const at = (resolvedAddress, ...addresses) =>
   addresses.map((address) => listed(address, { resolvedAddress }))
 
 test.each([
-  ['several nodes', [listed('kv1'), listed('kv2')], undefined],
+  ['several nodes', [listed('kv1'), listed('kv2')], 'none'],
   ['a single node', [listed('kv1')], 'single-node'],
   ['one node under two names', at('10.0.0.1', 'kv1', 'kv'), 'single-node'],
-  ['a single node on the loopback', at('127.0.1.1', 'kv1'), undefined],
-  ['a single node on the IPv6 loopback', at('::1', 'kv1'), undefined],
+  ['a single node on the loopback', at('127.0.1.1', 'kv1'), 'none'],
+  ['a single node on the IPv6 loopback', at('::1', 'kv1'), 'none'],
   ['a single node with 127 in its address', at('10.127.0.1', 'kv1'), 'single-node'],
   ['a single node whose address starts with ::1', at('::1234', 'kv1'), 'single-node'],
-  ['nodes behind one reverse proxy', at('10.0.0.9', 'http://lb:81/1', 'http://lb:81/2'), undefined],
-  ['nodes that an ingress routes by name', at('10.0.0.9', 'http://kv1', 'http://kv2'), undefined],
+  ['nodes behind one reverse proxy', at('10.0.0.9', 'http://lb:81/1', 'http://lb:81/2'), 'none'],
+  ['nodes that an ingress routes by name', at('10.0.0.9', 'http://kv1', 'http://kv2'), 'none'],
   [
     'nodes that an ingress routes by SNI',
     at('10.0.0.9', 'https://kv1:81', 'https://kv2:81'),
-    undefined,
+    'none',
   ],
-])('no Raft port answers, and the list has %s', (_, nodes, code) => {
+])('if no Raft port answers and the list has %s, the cluster failure is $2', (_, nodes, code) => {
   const { outcome, clusterFailure } = verdictOf(nodes)
-  expect([outcome, clusterFailure?.code]).toEqual([code ? 'failed' : 'passed', code])
+  expect([outcome, clusterFailure?.code ?? 'none']).toEqual([
+    code === 'none' ? 'passed' : 'failed',
+    code,
+  ])
   expect(verdictOf(nodes, { mode: 'off' }).outcome).toBe('passed')
 })
 
@@ -62,7 +65,7 @@ test.each([
     ['alias', 'alias'],
     'passed',
   ],
-])('two members share a host, and %s', (_, nodes, hosts, outcome) => {
+])('if two members share a host and %s, the outcome is $3', (_, nodes, hosts, outcome) => {
   expect(verdictOf(reporting(hosts, nodes)).outcome).toBe(outcome)
 })
 

@@ -55,7 +55,7 @@ test.each([
   ['refuses on the usual port', listed('kv2', DOWN), []],
   ['times out on another port', listed('kv2:9400', TIMED_OUT), []],
   ['is ready on another port', listed('kv2:9400'), []],
-])('a listed member that %s', (_, node, nextWave) => {
+])('if a listed member %s, the next wave is $2', (_, node, nextWave) => {
   expect(plan(reporting(['kv1', 'kv2'], [listed('kv1'), node]))).toEqual(nextWave)
 })
 

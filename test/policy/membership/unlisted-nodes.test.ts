@@ -24,7 +24,7 @@ test.each([
   ['is unhealthy', UNHEALTHY, 'failed'],
   ['lacks the capability', NO_CAPABILITY, 'failed'],
 ])(
-  'a member is listed through a reverse proxy on its host, and its own port %s',
+  'if a member is listed through a reverse proxy on its host and its own port %s, the outcome is $2',
   (_, changes, outcome) => {
     const resolvedAddress = '10.0.0.1'
     const nodes = [listed('https://proxy', { resolvedAddress }), discovered('10.0.0.1', changes)]
@@ -39,7 +39,7 @@ test.each([
   ['one is old', [OLD, DOWN], 'failed'],
   ['one is ready and another is down', [{}, DOWN], 'failed'],
   ['a Raft port answers', [{ ...DOWN, members: membersAt('c0') }, DOWN], 'failed'],
-])('the members have container names, and %s', (_, changes, outcome) => {
+])('if the members have container names and %s, the outcome is $2', (_, changes, outcome) => {
   const containers = changes.map((change, n) => discovered(`c${n}`, change))
   const hosts = containers.map(({ url }) => url.hostname)
   const nodes = reporting(hosts, [listed('kv1'), listed('kv2'), ...containers])
@@ -54,14 +54,14 @@ const requiredHosts = (hosts, nodes) =>
   verdictOf(reporting(hosts, nodes)).nodes.map(({ url }) => url.hostname)
 
 test.each([
-  [{}, {}],
-  [{}, TIMED_OUT],
-  [OLD, OLD],
-  [DOWN, {}],
-  [{}, BAD_GATEWAY],
+  ['both are ready', {}, {}],
+  ["the cluster's times out", {}, TIMED_OUT],
+  ['both are too old', OLD, OLD],
+  ['the listed one is down', DOWN, {}],
+  ["the cluster's returns a 502", {}, BAD_GATEWAY],
 ])(
-  'a node that the list and the cluster name differently counts once (%#)',
-  (asListed, asDiscovered) => {
+  'a node with one name in the list and another in the cluster counts once if %s',
+  (_, asListed, asDiscovered) => {
     const nodes = [
       listed('10.0.0.1', asListed),
       discovered('kv1', { resolvedAddress: '10.0.0.1', ...asDiscovered }),
@@ -70,7 +70,10 @@ test.each([
   },
 )
 
-test.each([{}, OLD])('a member that is reported under two names counts once (%#)', (changes) => {
+test.each([
+  ['ready', {}],
+  ['too old', OLD],
+])('a member that is %s and reported under two names counts once', (_, changes) => {
   const aliases = [
     discovered('kv2', { resolvedAddress: '10.0.0.2', ...changes }),
     discovered('10.0.0.2', changes),

@@ -126,7 +126,7 @@ test.each([
   expect([membership.failure.cause.timeoutMs, sockets.length]).toEqual([500, 1])
 })
 
-test("so it does behind the runner's proxy", async () => {
+test("behind the runner's proxy, the port keeps its 1.5 s", async () => {
   const proxy = new URL(`http://${host}:${await startProxy()}`)
   const undici = await import('undici')
   const values = { 'raft-port': await firewalledPort(), timeout: '20s' }
