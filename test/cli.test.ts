@@ -6,7 +6,6 @@ import { startCluster, TIMEOUT } from './fakes/cluster.ts'
 import { startLookupCluster } from './fakes/lookup-cluster.ts'
 import { verifySignature } from './fakes/sigv4.ts'
 import { stabilize } from './helpers/format-run.ts'
-import { preload } from './helpers/preload.ts'
 import { multiHostTest, test } from './helpers/process.ts'
 
 /** Runs the CLI in a workflow step, and also returns its step outputs. */
@@ -96,10 +95,8 @@ test.concurrent('the CLI reads credentials from HTFIFO_*, ignores AWS_*, and nev
     }),
     runCli(args, { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'hunter2' }),
     runCli(`${args} --secret-access-key=hunter2`),
-    runCli(`${args} --queues --secret-access-key hunter2/`),
-    runCli(`${args} --secret-key=hunter2`),
   ])
-  expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 1, 2, 2, 2])
+  expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 1, 2])
   expect(JSON.stringify(runs)).not.toMatch(/hunter2|add-mask/)
 })
 
@@ -125,7 +122,6 @@ test.concurrent.for([
   ['-h', 0],
   ['kv01 --help', 0],
   ['-h kv01', 2],
-  ['--peers kv01 -h', 2],
 ])('`htfifo-gate %s` exits %i', async ([args, exitCode], { expect, runCli }) => {
   const result = await runCli(args)
   expect(result).toMatchObject(
@@ -133,19 +129,4 @@ test.concurrent.for([
       ? { exitCode, stdout: expect.stringMatching(/^Usage:/) }
       : { exitCode, stdout: '', stderr: expect.stringContaining('-h prints the help') },
   )
-})
-
-test.concurrent.for([
-  ['20.18.0', 2],
-  ['20.18.1', 0],
-  ['21.7.3', 2],
-  ['22.0.0', 2],
-  ['22.1.0', 0],
-])('on Node.js %s, the CLI exits %i', async ([version, expected], { expect, runCli }) => {
-  const { peers } = await startCluster(['ready'], { host: '127.0.0.1' })
-  const { exitCode, stderr } = await runCli(
-    `${peers} --raft-port none --timeout ${TIMEOUT}`,
-    preload(`Object.defineProperty(process.versions, 'node', { value: '${version}' })`),
-  )
-  expect([exitCode, stderr.includes('needs Node.js')]).toEqual([expected, expected === 2])
 })

@@ -1,10 +1,17 @@
-import { expect, test, vi } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { advise } from '../../src/report/advice-list.ts'
 import { contextOf } from '../builders/inputs.ts'
 import { NO_LEADER, startLookupCluster } from '../fakes/lookup-cluster.ts'
 import { verifySignature } from '../fakes/sigv4.ts'
 import { multiHostTest } from '../helpers/multi-host.ts'
 import { poll } from '../helpers/poll.ts'
+import { useVirtualClock } from '../helpers/virtual-clock.ts'
+
+// On this clock, retries can't run out of time because the machine is busy.
+let clock = { now: 0 }
+beforeEach(() => {
+  clock = useVirtualClock()
+})
 
 const host = '127.0.0.1'
 const ONE_DOWN = ['ready', 'ready', 'down']
@@ -59,21 +66,20 @@ test('during a leader election, only the unanswered queues are retried, even wit
   expect(confirmedLookups).toBe(2)
 })
 
-test.for([
-  [1_500, 5],
+test.each([
+  [1_500, 4],
   [60_000, 2],
 ])(
   'if each lookup fails after %i ms, a node gets %i: retries end 5 s after its first failure',
-  async ([lookupMs, count], { onTestFinished }) => {
+  async (lookupMs, count) => {
     const cluster = await startLookupCluster(ONE_DOWN, { host })
-    const lookups = () => cluster.lookups.filter(({ node }) => node === 'n1').length
-    const clock = vi.spyOn(performance, 'now').mockImplementation(() => lookupMs * lookups())
-    onTestFinished(() => clock.mockRestore())
-    cluster.intercept = (node) => (node === 'n1' ? NO_LEADER : [404, 'no route'])
-    expect([await release(cluster, 'orders.fifo'), lookups()]).toEqual([
-      ['failed', 'unexpected-response'],
-      count,
-    ])
+    cluster.intercept = (node) => {
+      if (node !== 'n1') return [404, 'no route']
+      clock.now += lookupMs
+      return NO_LEADER
+    }
+    expect(await release(cluster, 'orders.fifo')).toEqual(['failed', 'unexpected-response'])
+    expect(cluster.lookups.filter(({ node }) => node === 'n1')).toHaveLength(count)
   },
 )
 
@@ -117,12 +123,7 @@ test('a lookup that hangs, as behind a frozen leader, is retried', async () => {
   expect(await release(cluster, 'orders.fifo', { timeout: '1s' })).toContain('passed-with-warning')
 })
 
-test('200 queues are confirmed although the nodes reset every reused connection', async ({
-  onTestFinished,
-}) => {
-  // The retries must not run out of time on a busy machine.
-  const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
-  onTestFinished(() => clock.mockRestore())
+test('200 queues are confirmed although the nodes reset every reused connection', async () => {
   const cluster = await startLookupCluster(ONE_DOWN, { host })
   const used = new Set()
   cluster.intercept = (_, { socket }) =>

@@ -4,6 +4,7 @@ import { contextOf } from '../builders/inputs.ts'
 import { listed, verdictOf } from '../builders/nodes.ts'
 import { NO_LEADER, startLookupCluster } from '../fakes/lookup-cluster.ts'
 import { poll } from '../helpers/poll.ts'
+import { useVirtualClock } from '../helpers/virtual-clock.ts'
 
 // The lookup when it can't affect the verdict.
 
@@ -61,7 +62,18 @@ test('a rejection is no warning if another node answered before it ran out of ti
   expect(describeVerdict(verdict, contextOf()).warnings).toEqual([])
 })
 
-test('the lookup ends after one timeout, and the rest is unchecked', async () => {
+test.concurrent('a lookup that hangs does not cost `wait` its final poll', async () => {
+  const cluster = await startLookupCluster(['ready', 'old'], { host })
+  cluster.intercept = () => {
+    cluster.states.n2 = 'ready'
+    cluster.intercept = () => undefined
+    return new Promise(() => undefined)
+  }
+  const values = { queues: 'orders.fifo', timeout: '10m', wait: '2s' }
+  expect((await poll({ ...cluster.inputs, ...values })).outcome).toBe('passed')
+})
+
+test.concurrent('the lookup ends after one timeout, and the rest is unchecked', async () => {
   const cluster = await startLookupCluster(['ready'], { host })
   // Each answer is in time, but 1,000 of them are not.
   cluster.intercept = () => new Promise((resolve) => setTimeout(resolve, 100))
@@ -99,6 +111,7 @@ test.each([
 })
 
 test('with `wait`, the lookup runs in the first poll with a ready node, and in the last', async () => {
+  useVirtualClock()
   const cluster = await startLookupCluster(['old', 'old'], { host })
   const changes = [{ n1: 'ready' }, {}, { n2: 'ready' }]
   const counts = []
@@ -110,18 +123,8 @@ test('with `wait`, the lookup runs in the first poll with a ready node, and in t
   expect([...counts, cluster.lookups.length]).toEqual([0, 1, 1, 3])
 })
 
-test('a lookup that hangs does not cost `wait` its final poll', async () => {
-  const cluster = await startLookupCluster(['ready', 'old'], { host })
-  cluster.intercept = () => {
-    cluster.states.n2 = 'ready'
-    cluster.intercept = () => undefined
-    return new Promise(() => undefined)
-  }
-  const values = { queues: 'orders.fifo', timeout: '10m', wait: '2s' }
-  expect((await poll({ ...cluster.inputs, ...values })).outcome).toBe('passed')
-})
-
 test('a queue stays at risk when an old leader later hides its partitions', async () => {
+  useVirtualClock()
   const cluster = await startLookupCluster(['ready', 'old'], { host })
   cluster.intercept = () => (cluster.lookups.length > 1 ? ORDINARY : undefined)
   const { queues } = await poll({ ...cluster.inputs, queues: 'orders.fifo', wait: '1s' })

@@ -1,9 +1,15 @@
-import { expect } from 'vitest'
+import { beforeEach, expect } from 'vitest'
 import { advise } from '../../src/report/advice-list.ts'
 import { contextOf } from '../builders/inputs.ts'
 import { startCluster } from '../fakes/cluster.ts'
 import { multiHostTest as test } from '../helpers/multi-host.ts'
 import { poll, statusesOf } from '../helpers/poll.ts'
+import { useVirtualClock } from '../helpers/virtual-clock.ts'
+
+let clock = { now: 0 }
+beforeEach(() => {
+  clock = useVirtualClock()
+})
 
 const PEERS = '127.0.0.2, 127.0.0.3'
 
@@ -22,7 +28,7 @@ async function pollTwice(cluster, change) {
   return verdicts
 }
 
-test.concurrent('results of different polls never add up to a pass', async () => {
+test('results of different polls never add up to a pass', async () => {
   const cluster = await startCluster(['ready', 'down'])
   const verdicts = await pollTwice(cluster, () =>
     Object.assign(cluster.states, { n1: 'down', n2: 'ready' }),
@@ -30,7 +36,7 @@ test.concurrent('results of different polls never add up to a pass', async () =>
   expect(verdicts.map(({ outcome }) => outcome)).toEqual(['failed', 'failed'])
 })
 
-test.concurrent('a member stays required when the node that reported it goes quiet', async () => {
+test('a member stays required when the node that reported it goes quiet', async () => {
   const cluster = await startCluster(['ready', 'ready', 'old'])
   // n2 is stale, and has never heard of n3.
   cluster.members = (node, all) => (node === 'n2' ? all.slice(0, 2) : all)
@@ -41,7 +47,7 @@ test.concurrent('a member stays required when the node that reported it goes qui
   expect(second.outcome).toBe('failed')
 })
 
-test.concurrent('a removed member stops counting, even though it still reports itself', async () => {
+test('a removed member stops counting, even though it still reports itself', async () => {
   const cluster = await startCluster(['ready', 'ready', 'old'])
   const verdicts = await pollTwice(cluster, () => {
     cluster.members = (node, all) => (node === 'n3' ? all : all.slice(0, 2))
@@ -49,7 +55,7 @@ test.concurrent('a removed member stops counting, even though it still reports i
   expect(verdicts.map(({ outcome }) => outcome)).toEqual(['failed', 'passed'])
 })
 
-test.concurrent('a node that was too old and went down is reported as such', async () => {
+test('a node that was too old and went down is reported as such', async () => {
   const cluster = await startCluster(['ready', 'old'])
   const [, second] = await pollTwice(cluster, () => Object.assign(cluster.states, { n2: 'down' }))
   expect(second.nodes[1].failure).toMatchObject({
@@ -58,7 +64,7 @@ test.concurrent('a node that was too old and went down is reported as such', asy
   })
 })
 
-test.concurrent('the wait ends when an address goes from ready to too old', async () => {
+test('the wait ends when an address goes from ready to too old', async () => {
   const cluster = await startCluster(['ready', 'old'])
   const changes = [{ n1: 'old', n2: 'ready' }, { n1: 'ready' }]
   const onRetry = () => Object.assign(cluster.states, changes.shift())
@@ -68,4 +74,20 @@ test.concurrent('the wait ends when an address goes from ready to too old', asyn
     expect.stringMatching(/127\.0\.0\.2.*stopped waiting.*rolled back.*load balancer.*own address/),
     expect.stringContaining('is too old'),
   ])
+})
+
+test.each([
+  ['3100ms', 3_000, [0, 3_100]],
+  ['2s', 3_000, [0]],
+  ['2500ms', 0, [0, 1_000, 2_000, 2_500]],
+])('with `wait: %s` and polls of %i ms, they start at %j', async (wait, pollMs, expected) => {
+  const cluster = await startCluster(['old'])
+  const starts = []
+  cluster.before = (call) => {
+    if (call !== 'sqs_health') return
+    starts.push(clock.now)
+    clock.now += pollMs
+  }
+  await poll({ ...cluster.inputs, wait })
+  expect(starts).toEqual(expected)
 })
