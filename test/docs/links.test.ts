@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { RUNBOOK_SECTIONS } from '../../src/report/text/inputs-and-links.ts'
+import { networkGuide, RUNBOOK_SECTIONS } from '../../src/report/text/inputs-and-links.ts'
 
 /** Reads a page without its code blocks, where # starts a comment. */
 const readPage = (file: string) => readFileSync(file, 'utf8').replace(/^ *```.*?^ *```$/gms, '')
@@ -36,10 +36,14 @@ test.each(globSync(['*.md', 'docs/*.md', 'examples/*.md']))(
 )
 
 test('the README keeps the anchors that earlier releases linked to', () => {
-  const linked = ['raft-port', 'canary', 'block-pull-requests', 'leaving-the-step-in']
+  const linked = ['raft-port', 'canary', 'block-pull-requests', 'leaving-the-step-in', 'quick-start', 'inputs', 'outputs', 'limitations', 'shipping-hotfixes-during-an-outage', 'your-first-partitioned-queue', 'why-not-elastickvs-own-check-or-curl']
   expect(findAnchors('README.md')).toEqual(expect.arrayContaining(linked))
 })
 
 test('the runbook has every section that a release links to', () => {
   expect(findAnchors('RUNBOOK.md')).toEqual(expect.arrayContaining([...RUNBOOK_SECTIONS]))
+})
+
+test('the page on network access is where releases link to', () => {
+  expect(/\((.*)\)/.exec(networkGuide({ docsUrl: '.' }))[1]).toSatisfy(existsSync)
 })
