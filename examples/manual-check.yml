@@ -21,7 +21,9 @@ jobs:
     runs-on: self-hosted # Must reach port 9324 on every node.
     environment:
       name: ${{ inputs.environment || 'production' }} # Scheduled runs have no inputs.
-      deployment: false # Only reads the variable.
+      # Records no deployment. Remove this line if the environment has custom protection rules, which
+      # make it fail, or on GitHub Enterprise Server, where it isn't documented.
+      deployment: false
     timeout-minutes: 15
     steps:
       - uses: your-org/htfifo-gate@v1

@@ -36,7 +36,19 @@ test.each(globSync(['*.md', 'docs/*.md', 'examples/*.md']))(
 )
 
 test('the README keeps the anchors that earlier releases linked to', () => {
-  const linked = ['raft-port', 'canary', 'block-pull-requests', 'leaving-the-step-in', 'quick-start', 'inputs', 'outputs', 'limitations', 'shipping-hotfixes-during-an-outage', 'your-first-partitioned-queue', 'why-not-elastickvs-own-check-or-curl']
+  const linked = [
+    'raft-port',
+    'canary',
+    'block-pull-requests',
+    'leaving-the-step-in',
+    'quick-start',
+    'inputs',
+    'outputs',
+    'limitations',
+    'shipping-hotfixes-during-an-outage',
+    'your-first-partitioned-queue',
+    'why-not-elastickvs-own-check-or-curl',
+  ]
   expect(findAnchors('README.md')).toEqual(expect.arrayContaining(linked))
 })
 

@@ -24,7 +24,9 @@ const sampleOf = (nodes) =>
     .replaceAll(`${contextOf().docsUrl}/`, '')
 
 test('the README shows the current summary of a failing run, up to its closing lines', () => {
-  const [sample] = sampleOf([listed('kv01'), listed('kv02', OLD), listed('kv03')]).split('\n\nAfter a fix')
+  const [sample] = sampleOf([listed('kv01'), listed('kv02', OLD), listed('kv03')]).split(
+    '\n\nAfter a fix',
+  )
   expect(readme).toContain(`\n\n${sample.replace(/^/gm, '> ').replace(/ $/gm, '')}\n\n`)
 })
 
