@@ -48,7 +48,7 @@ check_node() {
   for ((page = 0; page < 100; page++)); do
     list=$(sqs "$node" ListQueues "{\"NextToken\":\"$token\"}") || return 1
     [[ $list == *'"QueueUrls":['*']}' ]] || reject "$node" "$list" || return 1
-    IFS='"' read -ra words <<< "$list"
+    IFS='"' read -ra words <<< "$list" || return 1 # It needs a temporary file.
     for word in "${words[@]}"; do
       [[ $word == */*.fifo ]] || continue
       check_queue "$node" "${word##*/}" || return 1
@@ -65,19 +65,20 @@ check_node() {
 }
 
 read_credentials
-partitioned='' has_proof=false has_old_leader=false
+partitioned='' has_proof=false has_unchecked_leader=false
 for node in "$@"; do
   if check_node "$node"; then
     has_proof=true
-  elif is_leader "$node" && ! has_htfifo "$node"; then
-    echo "$node: is the leader, but too old to report partitions reliably" >&2
-    has_old_leader=true
+  elif is_leader "$node"; then
+    # If the cluster has split, one side's answer says nothing about the other.
+    has_unchecked_leader=true
+    has_htfifo "$node" || echo "$node: is the leader, but too old to report partitions reliably" >&2
   fi
 done
 
 if [ -n "$partitioned" ]; then
   printf '%s' "$partitioned"
-elif $has_proof && ! $has_old_leader; then
+elif $has_proof && ! $has_unchecked_leader; then
   echo none
   exit 0
 else

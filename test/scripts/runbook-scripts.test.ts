@@ -44,6 +44,7 @@ test.concurrent.for([
   ['only a follower reports one', [{}, { ...FOLLOWER, counts: ['4'] }], 'partitioned: q0.fifo'],
   ['the leader is old', [FOLLOWER, { isOld: true }], 'inconclusive'],
   ['an old leader is beside a separate new one', [{}, { isOld: true }], 'inconclusive'],
+  ['one of two leaders fails', [{}, { error: { message: 'unknown access key' } }], 'inconclusive'],
   ['leadership arrives during the check', [{ leads: (calls) => calls > 0 }], 'inconclusive'],
   ['leadership leaves during it', [{ counts: [], leads: (calls) => calls < 1 }], 'inconclusive'],
   ['leadership leaves and returns', [{ leads: (calls) => calls !== 2 }], 'inconclusive'],
