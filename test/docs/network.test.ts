@@ -11,12 +11,15 @@ const [, yaml] = /^## SSH tunnels$.*?^```yaml$(.*?)^```$/ms.exec(
 // Nothing listens on these ports, whereas a developer's machine may well use 9001.
 const run = parse(yaml)[0].run.replace('port=9001', 'port=1')
 
-// OpenSSH's own messages.
+// OpenSSH's own messages. A server's login banner goes to the same log.
 test.each([
   ['continues', 'ssh: connect to host kv02.internal port 22: Connection refused'],
   ['continues', 'ssh: connect to host kv02.internal port 22: Connection timed out'],
   ['continues', 'ssh: connect to host kv02.internal port 22: No route to host'],
+  ['continues', 'channel 0: open failed: connect failed: Connection refused'], // With -J.
+  ['continues', 'Connection timed out during banner exchange'],
   ['fails', 'deploy@kv02.internal: Permission denied (publickey).'],
+  ['fails', 'Idle sessions are timed out. deploy@kv02.internal: Permission denied (publickey).'],
   ['fails', 'Host key verification failed.'],
   ['fails', 'ssh: Could not resolve hostname kv02.internal: Name or service not known'],
 ])('the step that opens SSH tunnels %s after "%s"', (result, error) => {
