@@ -26326,11 +26326,10 @@ async function deleteQueue(nodes, inputs, retryMs) {
     const clients = nodes.map((node) => (0,_client_js__WEBPACK_IMPORTED_MODULE_1__/* .createClient */ .U)(node, { ...inputs, timeoutMs: 3_000 }));
     for (;;) {
         const results = await Promise.allSettled(clients.map(deleteIfListed));
-        const states = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+        const isListed = results.flatMap((result) => result.status === 'fulfilled' ? result.value : []);
         const errors = results.flatMap((result) => result.status === 'rejected' ? [result.reason] : []);
         const deletionError = errors.find(({ failure }) => failure.call !== 'ListQueues');
-        const isGone = states.includes('gone') || (states.length > 0 && !states.includes('listed'));
-        if (isGone && !deletionError)
+        if (!deletionError && isListed.length > 0 && !isListed.includes(true))
             return;
         if (performance.now() >= endsAt) {
             const listError = errors.find(({ failure }) => failure.code !== 'leader-not-mapped') ?? errors[0];
@@ -26343,22 +26342,24 @@ async function deleteQueue(nodes, inputs, retryMs) {
     }
 }
 async function deleteIfListed(client) {
-    const { node, sqs, name, url } = client;
-    const { QueueUrls = [] } = await sqs.listQueues({ QueueNamePrefix: name });
-    if (QueueUrls.length === 0)
-        return 'not-listed';
+    const { node, sqs, url } = client;
+    if (!(await listsQueue(client)))
+        return false;
     try {
         const { Tags = {} } = await sqs.listQueueTags({ QueueUrl: url });
         if (!(CANARY_TAG in Tags))
             throw new _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z({ code: 'foreign-queue', node });
         await sqs.deleteQueue({ QueueUrl: url });
-        return 'listed';
     }
     catch (error) {
-        if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z && error.failure.code === 'queue-changed')
-            return 'gone';
-        throw error;
+        if (!(error instanceof _model_js__WEBPACK_IMPORTED_MODULE_2__/* .StepError */ .z && error.failure.code === 'queue-changed'))
+            throw error;
     }
+    return listsQueue(client);
+}
+async function listsQueue({ sqs, name }) {
+    const { QueueUrls = [] } = await sqs.listQueues({ QueueNamePrefix: name });
+    return QueueUrls.length > 0;
 }
 
 

@@ -6,7 +6,7 @@ import { type CanaryInputs, StepError } from './model.ts'
 /** Marks a queue as a canary's. Every release uses this tag, and none touches a queue without it. */
 export const CANARY_TAG = 'htfifo-canary'
 
-/** Deletes the canary's queue through all nodes, and retries until the cluster says that it is gone. */
+/** Deletes the canary's queue through all nodes, and retries until the cluster no longer lists it. */
 export async function deleteQueue(
   nodes: ClusterNode[],
   inputs: CanaryInputs,
@@ -18,14 +18,15 @@ export async function deleteQueue(
   const clients = nodes.map((node) => createClient(node, { ...inputs, timeoutMs: 3_000 }))
   for (;;) {
     const results = await Promise.allSettled(clients.map(deleteIfListed))
-    const states = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []))
+    const isListed = results.flatMap((result) =>
+      result.status === 'fulfilled' ? result.value : [],
+    )
     const errors = results.flatMap((result) =>
       result.status === 'rejected' ? [result.reason as StepError] : [],
     )
-    // Nodes that can't list queues are ignored.
+    // Done once a node answers and none lists the queue. Nodes that can't list queues are ignored.
     const deletionError = errors.find(({ failure }) => failure.call !== 'ListQueues')
-    const isGone = states.includes('gone') || (states.length > 0 && !states.includes('listed'))
-    if (isGone && !deletionError) return
+    if (!deletionError && isListed.length > 0 && !isListed.includes(true)) return
     if (performance.now() >= endsAt) {
       // Without --raftSqsMap, only the leader gets as far as checking the credentials.
       const listError =
@@ -41,22 +42,23 @@ export async function deleteQueue(
   }
 }
 
-/**
- * Deletes the queue if the node lists it and a canary created it. After `listed`, only the next
- * listing proves that it is gone. `gone` means that the call through another node was faster.
- */
-async function deleteIfListed(client: QueueClient): Promise<'not-listed' | 'listed' | 'gone'> {
-  const { node, sqs, name, url } = client
-  // The prefix matches only this queue, because nothing can follow ".fifo".
-  const { QueueUrls = [] } = await sqs.listQueues({ QueueNamePrefix: name })
-  if (QueueUrls.length === 0) return 'not-listed'
+/** Deletes the queue if the node lists it and a canary created it. Returns whether it is still listed. */
+async function deleteIfListed(client: QueueClient): Promise<boolean> {
+  const { node, sqs, url } = client
+  if (!(await listsQueue(client))) return false
   try {
     const { Tags = {} } = await sqs.listQueueTags({ QueueUrl: url })
     if (!(CANARY_TAG in Tags)) throw new StepError({ code: 'foreign-queue', node })
     await sqs.deleteQueue({ QueueUrl: url })
-    return 'listed'
   } catch (error) {
-    if (error instanceof StepError && error.failure.code === 'queue-changed') return 'gone'
-    throw error
+    // "Queue does not exist" means that the call through another node was faster.
+    if (!(error instanceof StepError && error.failure.code === 'queue-changed')) throw error
   }
+  return listsQueue(client)
+}
+
+async function listsQueue({ sqs, name }: QueueClient): Promise<boolean> {
+  // The prefix matches only this queue, because nothing can follow ".fifo".
+  const { QueueUrls = [] } = await sqs.listQueues({ QueueNamePrefix: name })
+  return QueueUrls.length > 0
 }

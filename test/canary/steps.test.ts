@@ -261,6 +261,13 @@ test.concurrent('the queue may remain if deletion fails, even though one node do
   expect(queue).toBe('may-remain')
 })
 
+test.concurrent('the queue may remain if it is still listed, although it "does not exist"', async () => {
+  const cluster = await start({
+    before: (call) => call === 'DeleteQueue' && 'queue does not exist',
+  })
+  expect(await run(cluster, { deletionRetryMs: 0 })).toMatchObject({ queue: 'may-remain' })
+})
+
 test.concurrent('the queue may remain if the cluster still lists it after deletion', async () => {
   const cluster = await start({
     answer(call, input) {
