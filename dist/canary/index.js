@@ -27987,7 +27987,7 @@ function createDiagnosis(required, cluster) {
             return { code: 'tunnel-refused' };
         if (code === 'reset' && isTunnel)
             return { code: 'tunnel-reset' };
-        if (failure.statusCode === 404 && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .mayBeRouted */ .MP)(node))
+        if (code === 'unexpected-status' && failure.statusCode === 404 && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .mayBeRouted */ .MP)(node))
             return { ...failure, code: 'route-missing' };
         if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
             return { ...failure, code: 'down-behind-proxy' };

@@ -1651,7 +1651,7 @@ function createDiagnosis(required, cluster) {
             return { code: 'tunnel-refused' };
         if (code === 'reset' && isTunnel)
             return { code: 'tunnel-reset' };
-        if (failure.statusCode === 404 && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .mayBeRouted */ .MP)(node))
+        if (code === 'unexpected-status' && failure.statusCode === 404 && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .mayBeRouted */ .MP)(node))
             return { ...failure, code: 'route-missing' };
         if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
             return { ...failure, code: 'down-behind-proxy' };
@@ -4336,16 +4336,18 @@ function connectThroughProxy({ ProxyAgent, request }, proxy) {
             };
         }
         catch (error) {
-            throw new errors/* ProbeError */.B(classifyProxyError(error, deadline));
+            throw new errors/* ProbeError */.B(classifyProxyError(error, proxy, deadline));
         }
     }
     return { proxy: proxy.origin, send, close };
 }
-function classifyProxyError(error, { signal, timeoutMs }) {
+function classifyProxyError(error, proxy, { signal, timeoutMs }) {
     if (signal.aborted)
         return { code: 'proxy-upstream-error', timeoutMs };
     const failure = (0,errors/* classifyError */.f)(error);
-    if (failure.code === 'bad-certificate' || failure.code === 'tls-failed')
+    if (failure.code === 'bad-certificate')
+        return failure;
+    if (failure.code === 'tls-failed' && proxy.protocol === 'http:')
         return failure;
     const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.error ?? '')?.[1]);
     const isUpstream = failure.code === 'reset' || (0,http_status/* isServerError */.G)(statusCode);

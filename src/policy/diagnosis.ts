@@ -48,7 +48,7 @@ export function createDiagnosis(
     if (code === 'refused' && node.membership.members.length > 0) return { code: 'sqs-port-closed' }
     if (code === 'refused' && isTunnel) return { code: 'tunnel-refused' }
     if (code === 'reset' && isTunnel) return { code: 'tunnel-reset' }
-    if (failure.statusCode === 404 && mayBeRouted(node))
+    if (code === 'unexpected-status' && failure.statusCode === 404 && mayBeRouted(node))
       return { ...failure, code: 'route-missing' }
     if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
       return { ...failure, code: 'down-behind-proxy' }

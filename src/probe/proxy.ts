@@ -38,17 +38,19 @@ export function connectThroughProxy(
         mayBeFromProxy: url.protocol === 'http:', // An https response is encrypted end to end.
       }
     } catch (error) {
-      throw new ProbeError(classifyProxyError(error, deadline))
+      throw new ProbeError(classifyProxyError(error, proxy, deadline))
     }
   }
   return { proxy: proxy.origin, send, close }
 }
 
 /** Separates the proxy's own errors from those that may only mean that the node is down. */
-function classifyProxyError(error: unknown, { signal, timeoutMs }: Deadline): Failure {
+function classifyProxyError(error: unknown, proxy: URL, { signal, timeoutMs }: Deadline): Failure {
   if (signal.aborted) return { code: 'proxy-upstream-error', timeoutMs }
   const failure = classifyError(error)
-  if (failure.code === 'bad-certificate' || failure.code === 'tls-failed') return failure
+  if (failure.code === 'bad-certificate') return failure
+  // With an https:// proxy, the handshake that failed may be its own.
+  if (failure.code === 'tls-failed' && proxy.protocol === 'http:') return failure
 
   // undici reports the status of a failed CONNECT only in its message.
   const statusCode = Number(/^Proxy response \((\d+)\)/.exec(failure.error ?? '')?.[1])

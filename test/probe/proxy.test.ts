@@ -101,6 +101,16 @@ test("a certificate error behind the proxy is the node's", async () => {
   ])
 })
 
+test('a TLS alert from an https:// proxy is a proxy error', async () => {
+  const server = net.createServer((socket) =>
+    socket.once('data', () => socket.end(Buffer.of(21, 3, 3, 0, 2, 2, 40))),
+  )
+  vi.stubEnv('http_proxy', `https://localhost:${await listen(server)}`)
+  expect(await probe('0.0.0.0')).toEqual([
+    expect.stringMatching(/^unreachable proxy-error .*alert/),
+  ])
+})
+
 test('a proxy that hangs times out', async () => {
   await useProxy(() => undefined)
   expect(await probe('0.0.0.0, https://0.0.0.0', '300ms')).toEqual(

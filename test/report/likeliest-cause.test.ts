@@ -105,3 +105,11 @@ test('nodes that know each other by container names fail, and are told about `ra
     advice: [expect.stringMatching(/listed node.*complete.*`raft-port: none`/)],
   })
 })
+
+test("a 404 from the runner's own proxy is not blamed on a reverse proxy", () => {
+  const node = listed(
+    'https://proxy/kv2',
+    failing('unreachable', 'proxy-error', { statusCode: 404 }),
+  )
+  expect(adviceOn([listed('kv1'), node]).join()).toContain('no_proxy')
+})
