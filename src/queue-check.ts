@@ -105,7 +105,10 @@ async function lookUpOnce(
   inputs: Inputs,
   network: Network,
 ): Promise<Queue[]> {
-  const nodes = evaluation.nodes.filter(isReady)
+  // A node that lacks only another capability can still name the queues at risk.
+  const nodes = evaluation.nodes.filter(
+    (node) => isReady(node) || node.health.failure?.code === 'missing-capability',
+  )
   const answers = await withDeadline(inputs.timeoutMs, (deadline) =>
     Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))),
   )

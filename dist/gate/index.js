@@ -3902,7 +3902,7 @@ async function lookUpWithRetries(evaluation, inputs, network) {
     return rounds.flat();
 }
 async function lookUpOnce(evaluation, inputs, network) {
-    const nodes = evaluation.nodes.filter(model/* isReady */.i_);
+    const nodes = evaluation.nodes.filter((node) => (0,model/* isReady */.i_)(node) || node.health.failure?.code === 'missing-capability');
     const answers = await withDeadline(inputs.timeoutMs, (deadline) => Promise.all(nodes.map((node) => lookUpQueues(node, inputs.queues, inputs, network, deadline))));
     return answers.flat();
 }

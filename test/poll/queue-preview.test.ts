@@ -110,6 +110,11 @@ test.each([
   expect(advice).toEqual([expect.stringMatching(/one node at a time.*lost now/s)])
 })
 
+test('a queue at risk is named even if no node has the `capability`', async () => {
+  const { advice } = await check(['ready', 'old'], {}, { capability: 'next' })
+  expect(advice[0]).toMatch(/too old.*orders\.fifo.*lost now/)
+})
+
 test('with `wait`, the lookup runs in the first poll with a ready node, and in the last', async () => {
   useVirtualClock()
   const cluster = await startLookupCluster(['old', 'old'], { host })
