@@ -32,6 +32,7 @@ export async function pollCluster(
     history = remember(history, probed, evaluation.nodes)
     listener.onProbed?.(queues.showUndecided(evaluation))
 
+    // Only `confirm` can affect the verdict. The `show` methods add the queues' states for the report.
     const verdict = decide(evaluation, await queues.confirm(evaluation))
     if (!isWorthRetrying(verdict) || wait.isOver) return queues.show(verdict)
 
@@ -51,6 +52,7 @@ async function probeCluster(
   let wave = inputs.peers
   for (let count = 0; count < MAX_WAVES && wave.length > 0; count++) {
     const results = await Promise.all(wave.map((node) => probeNode(node, inputs, network)))
+    // Adds what earlier polls learned, so that a node can't escape the gate by going down.
     probed.push(...results.map((result) => recall(history, result)))
     wave = planNextWave(probed, inputs)
   }

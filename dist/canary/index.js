@@ -28555,8 +28555,8 @@ function parseHealth({ response, failure }, capability) {
         return failed('malformed', { code: isOversized ? 'oversized-body' : 'invalid-body', body });
     const lacking = capabilities.includes(capability) ? undefined : { capability };
     if (status !== 'ok') {
-        const body = typeof status === 'string' ? status : JSON.stringify(status);
-        return failed('unhealthy', { code: 'unhealthy', body, ...lacking }, capabilities);
+        const text = typeof status === 'string' ? status : JSON.stringify(status);
+        return failed('unhealthy', { code: 'unhealthy', body: text, ...lacking }, capabilities);
     }
     if (lacking) {
         const code = capabilities.includes(model/* HTFIFO */.Jz) ? 'missing-capability' : 'too-old';
@@ -30580,7 +30580,7 @@ function explainRegression({ nodes }, context) {
     if (regressed.length === 0)
         return [];
     return [
-        `**${(0,names/* nameNodes */.db)(regressed)} lost the capability between two polls, so the gate stopped waiting.** Either the node was just rolled back, or the address is a load balancer, such as a Swarm ingress port or a NodePort. A load balancer can pass by chance, so check that ${(0,inputs_and_links/* input */.hF)(context, 'peers')} has each node's own address.`,
+        `**${(0,names/* nameNodes */.db)(regressed)} lost the capability between two polls, so the gate stopped waiting.** Either the node was just rolled back, or the address is a load balancer, such as a Swarm ingress port or a NodePort. A load balancer can hide an old node, so check that ${(0,inputs_and_links/* input */.hF)(context, 'peers')} has each node's own address.`,
     ];
 }
 function suggestWait({ outcome, nodes }, context) {
@@ -30750,7 +30750,7 @@ const CLUSTER_MESSAGES = {
     },
 };
 const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(members, limit));
-const adviseOnCutOff = (nodes, context) => `**No connection to ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(nodes)}.** ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context))} probably can't reach the cluster's network, so use ${context.isCli ? 'a machine in that network' : 'a self-hosted runner'}, a VPN or SSH tunnels. If it could before, the hosts may be down. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .networkGuide */ .xp)(context)}`;
+const adviseOnCutOff = (nodes, context) => `**No connection to ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(nodes)}.** ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context))} probably can't reach the cluster's network, so use ${context.isCli ? 'a machine in that network' : 'a self-hosted runner'}, a VPN or SSH tunnels. If it has reached them before, the hosts may be down. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .networkGuide */ .xp)(context)}`;
 
 
 /***/ }),
@@ -30964,7 +30964,7 @@ function describeMembership(evaluation) {
 
 
 
-const MESSAGES_AT_RISK = "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: that can make them unrecoverable.";
+const MESSAGES_AT_RISK = "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet, or they may be lost permanently.";
 function warnAboutMessageLoss(verdict, context) {
     const nodes = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_2__/* .findOldNodes */ .Ub)(verdict);
     if (nodes.length === 0)
@@ -31182,10 +31182,10 @@ const bypassProxy = (context, nodes) => {
 const REMEDIATIONS = {
     'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
-    'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
+    'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. Don't rerun while it is down, because a new run would not remember that. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
     'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
-    'all-refused': (context) => `Every node refused the connection, so the port may be wrong. Compare ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
+    'all-refused': (context) => `Every node refused the connection, so either the port is wrong or all are stopped. Compare ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
     'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting. First check that it has an \`--sqsAddress\` flag, with the same port as ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'default-port')} or ${peers(context)}. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
     'tunnel-refused': () => 'This is a loopback address, so check whatever should have opened the SSH tunnel or started the node, and read its log.',
     reset: checkProcess,
@@ -31218,12 +31218,12 @@ const REMEDIATIONS = {
     'missing-capability': (context, _nodes, verdict) => {
         const checkSpelling = `Check the spelling of ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'capability')}.`;
         return (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findOldNodes */ .Ub)(verdict).length > 0 || (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .mayHaveSplit */ .C_)(verdict)
-            ? `${checkSpelling} Don't upgrade yet: resolve the other problems first.`
+            ? `${checkSpelling} Don't upgrade for it until the other problems are resolved.`
             : `${checkSpelling} If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`;
     },
     'raft-unavailable': (context, _nodes, { discovery }) => {
         const alternative = discovery === 'unavailable'
-            ? ` If it is, remove ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'raft-port')}, and list every node in ${peers(context)}.`
+            ? ` If it is right but blocked, remove ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'raft-port')} and list every node in ${peers(context)}.`
             : '';
         return `Check that ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'raft-port')} is the port that the nodes use.${alternative} Never open that port to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}: it gives full access to the data. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-raft-port-does-not-answer')}`;
     },
@@ -31315,7 +31315,9 @@ function describeQueues(verdict) {
     const caveat = groups.has(NOT_CONFIRMED)
         ? " That isn't an all-clear: an old node can hide partitions, and the cluster may have other queues."
         : '';
-    const unchecked = groups.get(NOT_CHECKED)?.find((queue) => queue.failure && !(0,_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .isRejected */ .TK)(queue));
+    const unchecked = groups
+        .get(NOT_CHECKED)
+        ?.find((queue) => queue.failure && (verdict.outcome === 'failed' || !(0,_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .isRejected */ .TK)(queue)));
     const reason = unchecked && !(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .isExcusable */ .ZM)(verdict) ? ` ${describeLookupFailure(unchecked)}` : '';
     return `Queues: ${clauses.join('; ')}.${reason}${caveat}`;
 }

@@ -36,7 +36,8 @@ const outrank = (health?: Failure, membership?: Failure): Failure | undefined =>
 
 /**
  * The gate passes if there is no failure. It passes with a warning if every failure is an outage
- * and every queue in `queues` already exists, because the release then creates none.
+ * (see failure-kinds.ts) in one cluster, and everything in `queues` already exists as a partitioned
+ * queue, because the release then creates none.
  */
 export function decide(evaluation: Evaluation, queues: Queue[] = []): Verdict {
   if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)

@@ -30,8 +30,8 @@ export function parseHealth({ response, failure }: Exchange, capability: string)
     return failed('malformed', { code: isOversized ? 'oversized-body' : 'invalid-body', body })
   const lacking = capabilities.includes(capability) ? undefined : { capability }
   if (status !== 'ok') {
-    const body = typeof status === 'string' ? status : JSON.stringify(status)
-    return failed('unhealthy', { code: 'unhealthy', body, ...lacking }, capabilities)
+    const text = typeof status === 'string' ? status : JSON.stringify(status)
+    return failed('unhealthy', { code: 'unhealthy', body: text, ...lacking }, capabilities)
   }
   if (lacking) {
     const code = capabilities.includes(HTFIFO) ? 'missing-capability' : 'too-old'

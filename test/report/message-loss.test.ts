@@ -51,7 +51,7 @@ test.each([
   ],
 ])('no item advises upgrading %s while the cluster may have split', (_, nodes) => {
   const advice = adviceAfter([nodes]).join()
-  expect(advice).toMatch(/may have split.*don't upgrade yet/is)
+  expect(advice).toMatch(/may have split.*don't upgrade/is)
   expect(advice).not.toMatch(/(?<!don't )upgrad/i)
 })
 

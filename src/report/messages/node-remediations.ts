@@ -51,12 +51,12 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
   unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
 
   'down-after-not-ready': (context) =>
-    `It may come back in the same state, so it blocks the release until it is seen ready. A rerun would not remember that, so don't rerun until the node is back. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
+    `It may come back in the same state, so it blocks the release until it is seen ready. Don't rerun while it is down, because a new run would not remember that. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
   'not-a-member': (context, [node]) =>
     `The members are ${nameMembers(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
   refused: checkProcess,
   'all-refused': (context) =>
-    `Every node refused the connection, so the port may be wrong. Compare ${input(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
+    `Every node refused the connection, so either the port is wrong or all are stopped. Compare ${input(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'sqs-port-closed': (context) =>
     `Don't restart elastickv yet: it may still be starting. First check that it has an \`--sqsAddress\` flag, with the same port as ${input(context, 'default-port')} or ${peers(context)}. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'tunnel-refused': () =>
@@ -112,13 +112,13 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
   'missing-capability': (context, _nodes, verdict) => {
     const checkSpelling = `Check the spelling of ${input(context, 'capability')}.`
     return findOldNodes(verdict).length > 0 || mayHaveSplit(verdict)
-      ? `${checkSpelling} Don't upgrade yet: resolve the other problems first.`
+      ? `${checkSpelling} Don't upgrade for it until the other problems are resolved.`
       : `${checkSpelling} If it is correct, upgrade one node at a time, and only while all other nodes are up. ${runbook(context, 'restart-or-upgrade-nodes')}`
   },
   'raft-unavailable': (context, _nodes, { discovery }) => {
     const alternative =
       discovery === 'unavailable'
-        ? ` If it is, remove ${input(context, 'raft-port')}, and list every node in ${peers(context)}.`
+        ? ` If it is right but blocked, remove ${input(context, 'raft-port')} and list every node in ${peers(context)}.`
         : ''
     return `Check that ${input(context, 'raft-port')} is the port that the nodes use.${alternative} Never open that port to ${runner(context)}: it gives full access to the data. ${runbook(context, 'a-raft-port-does-not-answer')}`
   },

@@ -26,8 +26,10 @@ export function describeQueues(verdict: Verdict): string {
   const caveat = groups.has(NOT_CONFIRMED)
     ? " That isn't an all-clear: an old node can hide partitions, and the cluster may have other queues."
     : ''
-  // During an outage, and for a rejection, the advice or a warning has the reason.
-  const unchecked = groups.get(NOT_CHECKED)?.find((queue) => queue.failure && !isRejected(queue))
+  // The advice on an outage has the reason, and so has the warning about a rejection in a pass.
+  const unchecked = groups
+    .get(NOT_CHECKED)
+    ?.find((queue) => queue.failure && (verdict.outcome === 'failed' || !isRejected(queue)))
   const reason = unchecked && !isExcusable(verdict) ? ` ${describeLookupFailure(unchecked)}` : ''
   return `Queues: ${clauses.join('; ')}.${reason}${caveat}`
 }

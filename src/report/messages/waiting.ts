@@ -9,7 +9,7 @@ export function explainRegression({ nodes }: Verdict, context: Context): string[
   const regressed = nodes.filter(({ hasRegressed }) => hasRegressed)
   if (regressed.length === 0) return []
   return [
-    `**${nameNodes(regressed)} lost the capability between two polls, so the gate stopped waiting.** Either the node was just rolled back, or the address is a load balancer, such as a Swarm ingress port or a NodePort. A load balancer can pass by chance, so check that ${input(context, 'peers')} has each node's own address.`,
+    `**${nameNodes(regressed)} lost the capability between two polls, so the gate stopped waiting.** Either the node was just rolled back, or the address is a load balancer, such as a Swarm ingress port or a NodePort. A load balancer can hide an old node, so check that ${input(context, 'peers')} has each node's own address.`,
   ]
 }
 
