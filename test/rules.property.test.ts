@@ -112,13 +112,13 @@ test('a queue at risk is named in the first item, and then no item advises an up
     given(run.verdict.outcome === 'failed' && oldNodes(run).length > 0 && atRisk.length > 0)
     expect(run.report.advice[0]).toSatisfy(isLossWarning)
     for (const name of atRisk) expect(run.report.advice[0]).toContain(name)
-    expect(run.report.advice.join()).not.toMatch(/(?<!don't )upgrad/i)
+    expect(run.report.advice.join()).not.toMatch(/(?<!don't )upgrad(?!e can make the loss)/i)
   }))
 
 test('no item advises an upgrade while the cluster may have split', () =>
   forAllRuns((run, given) => {
     given(hasSeenSeparateClusters(run) || /disagree/.test(run.report.headline))
-    expect(run.report.advice.join()).not.toMatch(/(?<!don't )upgrad/i)
+    expect(run.report.advice.join()).not.toMatch(/(?<!don't )upgrad(?!e can make the loss)/i)
   }))
 
 test('the wait ends in failure when an address is ready in one poll and lacks the capability in the next', () =>

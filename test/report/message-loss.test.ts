@@ -37,7 +37,7 @@ test.each([
 
   const advice = adviceAfter(polls, AT_RISK)
   expect(advice[0]).toMatch(/kv2.*orders\.fifo.*lost now/)
-  expect(advice.join()).not.toMatch(/(?<!don't )upgrad/i)
+  expect(advice.join()).not.toMatch(/(?<!don't )upgrad(?!e can make the loss)/i)
 })
 
 test.each([
@@ -52,7 +52,7 @@ test.each([
 ])('no item advises upgrading %s while the cluster may have split', (_, nodes) => {
   const advice = adviceAfter([nodes]).join()
   expect(advice).toMatch(/may have split.*don't upgrade/is)
-  expect(advice).not.toMatch(/(?<!don't )upgrad/i)
+  expect(advice).not.toMatch(/(?<!don't )upgrad(?!e can make the loss)/i)
 })
 
 test.each([

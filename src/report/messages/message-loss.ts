@@ -7,7 +7,7 @@ import { runbook } from '../text/inputs-and-links.ts'
 import { nameNodes, nameQueues } from '../text/names.ts'
 
 const MESSAGES_AT_RISK =
-  "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet, or they may be lost permanently."
+  "messages may be getting lost now. Follow the runbook immediately, and don't upgrade yet: an upgrade can make the loss permanent."
 
 /** The one item about all old nodes, whatever else is wrong with them. Empty if there are none. */
 export function warnAboutMessageLoss(verdict: Verdict, context: Context): string[] {

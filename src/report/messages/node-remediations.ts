@@ -56,7 +56,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
     `The members are ${nameMembers(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
   refused: checkProcess,
   'all-refused': (context) =>
-    `Every node refused the connection, so either the port is wrong or all are stopped. Compare ${input(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
+    `Every node refused the connection, so the port may be wrong, or elastickv may be stopped on all of them. Compare ${input(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'sqs-port-closed': (context) =>
     `Don't restart elastickv yet: it may still be starting. First check that it has an \`--sqsAddress\` flag, with the same port as ${input(context, 'default-port')} or ${peers(context)}. ${runbook(context, 'the-sqs-port-is-closed')}`,
   'tunnel-refused': () =>
