@@ -220,8 +220,8 @@ export type QueueState =
   | 'no-response'
   | 'not-queried'
 
-/** The lookup result for one queue in `queues`. */
-export interface Queue {
+/** The result of looking up one queue in `queues`. */
+export interface LookupResult {
   name: string
   state: QueueState
   /** The node that this result came from. */
@@ -233,18 +233,18 @@ export interface Queue {
 }
 
 /** Whether elastickv said what the queue is, or that there is none. */
-export const isDefinite = ({ state }: Queue): boolean =>
+export const isDefinite = ({ state }: LookupResult): boolean =>
   state === 'partitioned' || state === 'not-partitioned' || state === 'missing'
 
-/** A queue that already exists with two or more partitions. */
-export type PartitionedQueue = Queue & { state: 'partitioned' }
+/** The result for a queue that already exists with two or more partitions. */
+export type PartitionedResult = LookupResult & { state: 'partitioned' }
 
 /** The gate's decision. Passing despite an outage takes at least one queue, and all must exist. */
 export type Verdict = Evaluation &
   (
-    | { outcome: 'passed'; queues: Queue[] }
-    | { outcome: 'passed-with-warning'; queues: [PartitionedQueue, ...PartitionedQueue[]] }
-    | { outcome: 'failed'; queues: Queue[] }
+    | { outcome: 'passed'; queues: LookupResult[] }
+    | { outcome: 'passed-with-warning'; queues: [PartitionedResult, ...PartitionedResult[]] }
+    | { outcome: 'failed'; queues: LookupResult[] }
   )
 
 /** One request and its outcome, for the debug log. */

@@ -5,7 +5,7 @@ import {
   type Inputs,
   isDefinite,
   isReady,
-  type Queue,
+  type LookupResult,
   type Verdict,
 } from './model.ts'
 import { findRetryable, mergeAnswers } from './policy/queue-answers.ts'
@@ -31,7 +31,7 @@ export class QueueCheck {
   }
 
   /** Returns fresh answers if the verdict depends on them, and otherwise none. */
-  async confirm(evaluation: Evaluation): Promise<Queue[]> {
+  async confirm(evaluation: Evaluation): Promise<LookupResult[]> {
     if (!isExcusable(evaluation)) return []
     this.#record(await lookUpWithRetries(evaluation, this.#inputs, this.#network))
     return this.#history.latest
@@ -62,7 +62,7 @@ export class QueueCheck {
     this.#record(await lookUpOnce(evaluation, { ...this.#inputs, timeoutMs }, this.#network))
   }
 
-  #record(answers: Queue[]): void {
+  #record(answers: LookupResult[]): void {
     this.#history = recordLookup(this.#history, this.#inputs.queues, answers)
   }
 }
@@ -74,9 +74,9 @@ async function lookUpWithRetries(
   evaluation: Evaluation,
   inputs: Inputs,
   network: Network,
-): Promise<Queue[]> {
-  const rounds: Queue[][] = []
-  let merged: Queue[] = []
+): Promise<LookupResult[]> {
+  const rounds: LookupResult[][] = []
+  let merged: LookupResult[] = []
 
   // Each node is retried on its own, so that one that hangs doesn't use up the others' time.
   async function query(node: ClusterNode): Promise<void> {
@@ -104,7 +104,7 @@ async function lookUpOnce(
   evaluation: Evaluation,
   inputs: Inputs,
   network: Network,
-): Promise<Queue[]> {
+): Promise<LookupResult[]> {
   // A node that lacks only another capability can still name the queues at risk.
   const nodes = evaluation.nodes.filter(
     (node) => isReady(node) || node.health.failure?.code === 'missing-capability',

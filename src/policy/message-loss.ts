@@ -1,4 +1,4 @@
-import { HTFIFO, type Queue, type RequiredNode, type Verdict } from '../model.ts'
+import { HTFIFO, type LookupResult, type RequiredNode, type Verdict } from '../model.ts'
 
 // These rules rest on what a node answered, never on the failure code that it ended up with.
 
@@ -9,7 +9,7 @@ export const findOldNodes = ({ outcome, nodes }: Verdict): RequiredNode[] =>
     : []
 
 /** Returns the queues in `queues` whose messages an old node can lose. */
-export const findQueuesAtRisk = (verdict: Verdict): Queue[] =>
+export const findQueuesAtRisk = (verdict: Verdict): LookupResult[] =>
   findOldNodes(verdict).length > 0
     ? verdict.queues.filter(({ state }) => state === 'partitioned')
     : []

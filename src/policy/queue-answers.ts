@@ -1,5 +1,5 @@
 import type { NodeFailureCode } from '../failure-kinds.ts'
-import { type Evaluation, isReady, type Queue, type QueueState } from '../model.ts'
+import { type Evaluation, isReady, type LookupResult, type QueueState } from '../model.ts'
 import { findDistinct } from './identity.ts'
 
 /** Lower wins. Nodes of one cluster agree, but `peers` may mix two, so `missing` outranks `partitioned`. */
@@ -15,8 +15,8 @@ const PRECEDENCE: Record<QueueState, number> = {
 }
 
 /** Keeps the answer that takes precedence for each queue, in order of first appearance. */
-export function mergeAnswers(answers: Queue[]): Queue[] {
-  const best = new Map<string, Queue>()
+export function mergeAnswers(answers: LookupResult[]): LookupResult[] {
+  const best = new Map<string, LookupResult>()
   for (const answer of answers) {
     const other = best.get(answer.name)
     if (!other || rankOf(answer) < rankOf(other)) best.set(answer.name, answer)
@@ -25,11 +25,15 @@ export function mergeAnswers(answers: Queue[]): Queue[] {
 }
 
 /** A real rejection says more than a rate limit. */
-const rankOf = (answer: Queue): number =>
+const rankOf = (answer: LookupResult): number =>
   PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state]
 
 /** Returns the unconfirmed queues that a node failed on transiently, unless a retry can't help. */
-export function findRetryable(queues: Queue[], answers: Queue[], evaluation: Evaluation): string[] {
+export function findRetryable(
+  queues: LookupResult[],
+  answers: LookupResult[],
+  evaluation: Evaluation,
+): string[] {
   const isSettled = queues.some(({ state }) => FINAL_STATES.includes(state))
   if (isSettled || !hasMajority(evaluation)) return []
   const transient = new Set(answers.filter(isTransient).map(({ name }) => name))
@@ -41,7 +45,7 @@ export function findRetryable(queues: Queue[], answers: Queue[], evaluation: Eva
 /** The answers that only elastickv gives, and that another node would repeat. */
 const FINAL_STATES: QueueState[] = ['missing', 'not-partitioned', 'unauthorized']
 
-const isTransient = ({ failure }: Queue): boolean =>
+const isTransient = ({ failure }: LookupResult): boolean =>
   failure !== undefined && TRANSIENT_CODES.includes(failure.code)
 
 /** A 5xx, a timeout or a reset, as when the leader has just died or frozen. */
@@ -62,8 +66,8 @@ export function hasMajority(evaluation: Evaluation): boolean {
 }
 
 /** Whether a proxy rate-limited the lookup, which says nothing about its configuration. */
-export const isThrottled = ({ failure }: Queue): boolean => failure?.statusCode === 429
+export const isThrottled = ({ failure }: LookupResult): boolean => failure?.statusCode === 429
 
 /** Whether elastickv or a proxy turned the lookup down, as it will again until someone steps in. */
-export const isRejected = (queue: Queue): boolean =>
+export const isRejected = (queue: LookupResult): boolean =>
   queue.state === 'unauthorized' || (queue.state === 'unexpected-response' && !isThrottled(queue))

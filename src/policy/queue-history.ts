@@ -1,13 +1,13 @@
-import type { Queue, Verdict } from '../model.ts'
+import type { LookupResult, Verdict } from '../model.ts'
 import { findOldNodes } from './message-loss.ts'
 import { mergeAnswers } from './queue-answers.ts'
 
 /** What the lookups of a run have found. */
 export interface QueueHistory {
   /** The result of the latest lookup, with one entry per queue. */
-  latest: Queue[]
+  latest: LookupResult[]
   /** The queues that any node has called partitioned, in any poll. */
-  partitioned: Queue[]
+  partitioned: LookupResult[]
 }
 
 /** The history before the first lookup. */
@@ -17,9 +17,9 @@ export const NO_LOOKUPS: QueueHistory = { latest: [], partitioned: [] }
 export function recordLookup(
   history: QueueHistory,
   names: string[],
-  answers: Queue[],
+  answers: LookupResult[],
 ): QueueHistory {
-  const unchecked = names.map((name): Queue => ({ name, state: 'not-queried' }))
+  const unchecked = names.map((name): LookupResult => ({ name, state: 'not-queried' }))
   const partitioned = answers.filter(({ state }) => state === 'partitioned')
   return {
     latest: mergeAnswers([...unchecked, ...answers]),

@@ -2,9 +2,9 @@ import { type FailureKind, kindOf } from '../failure-kinds.ts'
 import type {
   Evaluation,
   Failure,
+  LookupResult,
   Observation,
-  PartitionedQueue,
-  Queue,
+  PartitionedResult,
   RaftMode,
   Verdict,
 } from '../model.ts'
@@ -39,7 +39,7 @@ const outrank = (health?: Failure, membership?: Failure): Failure | undefined =>
  * (see failure-kinds.ts) in one cluster, and everything in `queues` already exists as a partitioned
  * queue, because the release then creates none.
  */
-export function decide(evaluation: Evaluation, queues: Queue[] = []): Verdict {
+export function decide(evaluation: Evaluation, queues: LookupResult[] = []): Verdict {
   if (evaluation.nodes.length > 0 && failureKinds(evaluation).length === 0)
     return { ...evaluation, outcome: 'passed', queues }
   if (isExcusable(evaluation) && areAllPartitioned(queues))
@@ -69,5 +69,7 @@ export const isWorthRetrying = (verdict: Verdict): boolean =>
 const failureKinds = ({ nodes, clusterFailure }: Evaluation): FailureKind[] =>
   [...nodes.map(({ failure }) => failure), clusterFailure].flatMap((one) => kindOf(one) ?? [])
 
-const areAllPartitioned = (queues: Queue[]): queues is [PartitionedQueue, ...PartitionedQueue[]] =>
+const areAllPartitioned = (
+  queues: LookupResult[],
+): queues is [PartitionedResult, ...PartitionedResult[]] =>
   queues.length > 0 && queues.every(({ state }) => state === 'partitioned')

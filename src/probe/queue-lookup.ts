@@ -1,4 +1,4 @@
-import { type ClusterNode, type Inputs, isDefinite, type Queue } from '../model.ts'
+import { type ClusterNode, type Inputs, isDefinite, type LookupResult } from '../model.ts'
 import { type Deadline, withDeadline } from './deadline.ts'
 import {
   type Exchange,
@@ -24,10 +24,10 @@ export async function lookUpQueues(
   inputs: Inputs,
   network: Network,
   overall?: Deadline,
-): Promise<Queue[]> {
-  const answers: Queue[] = []
+): Promise<LookupResult[]> {
+  const answers: LookupResult[] = []
   const pending = names.values()
-  let lastError: Queue | undefined
+  let lastError: LookupResult | undefined
 
   async function work() {
     const connection = network.connect(node)
@@ -73,7 +73,7 @@ const AUTH_ERROR =
   /MissingAuthenticationToken|InvalidClientTokenId|SignatureDoesNotMatch|IncompleteSignature|RequestTimeTooSkewed/
 
 /** Interprets the response to `GetQueueAttributes`. */
-export function parseLookup({ response, failure }: Exchange): Omit<Queue, 'name' | 'node'> {
+export function parseLookup({ response, failure }: Exchange): Omit<LookupResult, 'name' | 'node'> {
   if (!response) return { state: 'no-response', failure }
   const { statusCode, body } = response
   const { Attributes, __type: type, message } = parseJsonFields(body)

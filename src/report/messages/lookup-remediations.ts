@@ -1,4 +1,4 @@
-import type { Context, Evaluation, Queue } from '../../model.ts'
+import type { Context, Evaluation, LookupResult } from '../../model.ts'
 import { hasMajority, isThrottled } from '../../policy/queue-answers.ts'
 import { input, runner } from '../text/inputs-and-links.ts'
 import { suggestTimeout } from './node-remediations.ts'
@@ -12,7 +12,11 @@ export const PRESERVE_HEADERS =
   'A reverse proxy must preserve the Authorization header and the Host header, including its port (in nginx, `$http_host`).'
 
 /** One safe first step for a queue whose lookup got no definite answer. */
-export function adviseOnLookup(queue: Queue, evaluation: Evaluation, context: Context): string {
+export function adviseOnLookup(
+  queue: LookupResult,
+  evaluation: Evaluation,
+  context: Context,
+): string {
   const { state, failure } = queue
   if (state === 'not-queried') return 'No node is ready, so none was queried.'
   if (state === 'unauthorized')

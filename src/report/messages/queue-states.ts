@@ -1,4 +1,10 @@
-import { type Context, isDefinite, type Queue, type QueueState, type Verdict } from '../../model.ts'
+import {
+  type Context,
+  isDefinite,
+  type LookupResult,
+  type QueueState,
+  type Verdict,
+} from '../../model.ts'
 import { findOldNodes } from '../../policy/message-loss.ts'
 import { isRejected } from '../../policy/queue-answers.ts'
 import { hasOnlyOutages, isExcusable } from '../../policy/verdict.ts'
@@ -14,7 +20,7 @@ import { describeFailure } from './node-descriptions.ts'
 export function describeQueues(verdict: Verdict): string {
   if (verdict.queues.length === 0 || verdict.outcome === 'passed-with-warning') return ''
   const mayHidePartitions = findOldNodes(verdict).length > 0
-  const predicateOf = ({ state }: Queue) =>
+  const predicateOf = ({ state }: LookupResult) =>
     mayHidePartitions && state !== 'partitioned'
       ? NOT_CONFIRMED
       : (PREDICATES[state] ?? NOT_CHECKED)
@@ -84,11 +90,11 @@ export function explainQueues(verdict: Verdict, context: Context): string[] {
 }
 
 /** Says why a lookup got no definite answer, and what to do. */
-const explainLookup = (queue: Queue, verdict: Verdict, context: Context): string =>
+const explainLookup = (queue: LookupResult, verdict: Verdict, context: Context): string =>
   `${describeLookupFailure(queue)} ${adviseOnLookup(queue, verdict, context)}`.trim()
 
 /** Empty if no node was queried. */
-function describeLookupFailure({ node, failure }: Queue): string {
+function describeLookupFailure({ node, failure }: LookupResult): string {
   if (!node || !failure) return ''
   const reason = failure.statusCode
     ? untrusted(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)

@@ -1,4 +1,4 @@
-import type { ClusterNode, Member, Queue } from '../../model.ts'
+import type { ClusterNode, LookupResult, Member } from '../../model.ts'
 import { joinItems } from './english.ts'
 import { code, untrusted } from './markdown.ts'
 
@@ -13,7 +13,7 @@ export const nameNodes = (nodes: ClusterNode[], limit?: number): string =>
   joinItems(nodes.map(nameNode), limit)
 
 /** Names a few queues, and counts the rest. */
-export const nameQueues = (queues: Queue[]): string =>
+export const nameQueues = (queues: LookupResult[]): string =>
   joinItems(queues.map(({ name }) => code(name)))
 
 /** Names a few members, such as "n1 at 10.0.0.1 and n2 at 10.0.0.2", and counts the rest. */
