@@ -26998,7 +26998,7 @@ var inputs_and_links = __nccwpck_require__(1335);
 
 
 
-function describeFailure(failure, { queue }) {
+function describeStepFailure(failure, { queue }) {
     const node = failure.node ? (0,names/* nameNode */.et)(failure.node) : 'The canary';
     const call = (0,markdown/* code */.aY)(failure.call ?? '');
     const evidence = (0,markdown/* code */.aY)(failure.evidence ?? '', failure.code === 'wrong-messages' ? 800 : 300);
@@ -27020,7 +27020,7 @@ function describeFailure(failure, { queue }) {
 const FLAG_CHANGE = 'Changing a flag requires a restart, so do it on one node at a time, and only while all other nodes are up.';
 const queueCreationRunbook = (context) => (0,inputs_and_links/* runbook */.l7)(context, 'elastickv-refuses-to-create-the-queue');
 const checkPartitionMap = (context) => `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-queue-loses-or-repeats-messages')}`;
-const REMEDIATIONS = {
+const STEP_REMEDIATIONS = {
     'no-leader': (context) => `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${queueCreationRunbook(context)}`,
     'leader-not-mapped': (context) => `This node can't forward SQS calls to the leader, so your own clients may fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or has no entry for the leader. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
     'peer-not-ready': (context) => `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${queueCreationRunbook(context)}`,
@@ -27073,7 +27073,7 @@ const toGateRow = (gate, { capability }) => toRow('success', 'Check the nodes', 
 function toStepRow({ name, failure }, gate, inputs) {
     const title = (0,english/* upperFirst */.Zb)(STEP_TITLES[name]);
     if (failure)
-        return toRow('failure', title, describeFailure(failure, inputs));
+        return toRow('failure', title, describeStepFailure(failure, inputs));
     const queue = (0,markdown/* code */.aY)(inputs.queue);
     const messageCount = (0,operations/* createMessages */.RY)(inputs.partitions).length;
     const details = {
@@ -27112,7 +27112,9 @@ function describeResult(result, gate, context, timeline) {
     }
     const first = result.steps.find(({ failure }) => failure);
     const failure = first?.failure ?? { code: 'canceled' };
-    const advice = [`${describeFailure(failure, inputs)}. ${REMEDIATIONS[failure.code](context)}`];
+    const advice = [
+        `${describeStepFailure(failure, inputs)}. ${STEP_REMEDIATIONS[failure.code](context)}`,
+    ];
     const leftovers = describeLeftovers(result, inputs);
     if (result.isCanceled || !first)
         return { ...common, ...run_errors/* CANCELED */.wS, advice, closing: leftovers };

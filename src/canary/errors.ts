@@ -1,10 +1,10 @@
 import { SQSServiceException } from '@aws-sdk/client-sqs'
 import type { ClusterNode } from '../model.ts'
 import { classifyError } from '../probe/errors.ts'
-import type { Failure, FailureCode } from './model.ts'
+import type { StepFailure, StepFailureCode } from './model.ts'
 
 /** Matched against "Call: elastickv's message (its error type)". The first match wins. */
-const PATTERNS: [RegExp, FailureCode][] = [
+const PATTERNS: [RegExp, StepFailureCode][] = [
   [/no raft leader|leader proxy/, 'no-leader'],
   [/leader address not found/, 'leader-not-mapped'],
   [/every cluster peer/, 'peer-not-ready'],
@@ -21,11 +21,11 @@ const PATTERNS: [RegExp, FailureCode][] = [
 ]
 
 /** Maps elastickv's error message for a call to a failure code. */
-export const classifyMessage = (call: string, message: string, type = ''): FailureCode =>
+export const classifyMessage = (call: string, message: string, type = ''): StepFailureCode =>
   PATTERNS.find(([pattern]) => pattern.test(`${call}: ${message} (${type})`))?.[1] ?? 'other'
 
 /** Maps an error from the SDK to a failure. */
-export function classifyCallError(error: unknown, call: string, node: ClusterNode): Failure {
+export function classifyCallError(error: unknown, call: string, node: ClusterNode): StepFailure {
   if (error instanceof SQSServiceException)
     return {
       code: classifyMessage(call, error.message, error.name),
@@ -39,8 +39,8 @@ export function classifyCallError(error: unknown, call: string, node: ClusterNod
   return { code: 'request-failed', node, call, evidence }
 }
 
-const INCONCLUSIVE: FailureCode[] = ['no-leader', 'timeout', 'request-failed', 'canceled']
+const INCONCLUSIVE: StepFailureCode[] = ['no-leader', 'timeout', 'request-failed', 'canceled']
 
 /** Whether the queue may still appear: `CreateQueue` was sent, and not definitely rejected. */
-export const mayStillCreateQueue = ({ call, code }: Failure): boolean =>
+export const mayStillCreateQueue = ({ call, code }: StepFailure): boolean =>
   call === 'CreateQueue' && INCONCLUSIVE.includes(code)

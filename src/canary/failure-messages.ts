@@ -6,13 +6,13 @@ import { runbook } from '../report/text/inputs-and-links.ts'
 import { code } from '../report/text/markdown.ts'
 import { nameNode } from '../report/text/names.ts'
 import { formatDuration } from '../report/text/numbers.ts'
-import type { CanaryInputs, Failure, FailureCode } from './model.ts'
+import type { CanaryInputs, StepFailure, StepFailureCode } from './model.ts'
 
 /** The report context, with the canary's inputs. */
 export type CanaryContext = Context & { inputs: CanaryInputs }
 
 /** Says which node failed which call, and quotes its error. */
-export function describeFailure(failure: Failure, { queue }: CanaryInputs): string {
+export function describeStepFailure(failure: StepFailure, { queue }: CanaryInputs): string {
   const node = failure.node ? nameNode(failure.node) : 'The canary'
   const call = code(failure.call ?? '')
   // Long enough for the 96 messages of 32 partitions, both sent and received.
@@ -43,7 +43,7 @@ const checkPartitionMap = (context: Context) =>
   `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${runbook(context, 'a-queue-loses-or-repeats-messages')}`
 
 /** What each failure means, and one safe first step. */
-export const REMEDIATIONS: Record<FailureCode, (context: CanaryContext) => string> = {
+export const STEP_REMEDIATIONS: Record<StepFailureCode, (context: CanaryContext) => string> = {
   'no-leader': (context) =>
     `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${queueCreationRunbook(context)}`,
   'leader-not-mapped': (context) =>

@@ -7,7 +7,7 @@ export interface CanaryInputs extends Inputs {
 }
 
 /** Every reason for which a step can fail. */
-export type FailureCode =
+export type StepFailureCode =
   | 'no-leader'
   | 'leader-not-mapped'
   | 'peer-not-ready'
@@ -26,8 +26,8 @@ export type FailureCode =
   | 'other'
 
 /** Why a step failed. */
-export interface Failure {
-  code: FailureCode
+export interface StepFailure {
+  code: StepFailureCode
   /** Absent if no single node is responsible, as with a lost message. */
   node?: ClusterNode
   /** The SQS call, such as `CreateQueue`. Absent if none was sent. */
@@ -40,9 +40,9 @@ export interface Failure {
 
 /** Ends the current step. */
 export class StepError extends Error {
-  readonly failure: Failure
+  readonly failure: StepFailure
 
-  constructor(failure: Failure) {
+  constructor(failure: StepFailure) {
     super(failure.evidence)
     this.failure = failure
   }
@@ -55,7 +55,7 @@ export type StepName = 'cleanup' | 'create' | 'find' | 'send' | 'receive' | 'del
 export interface Step {
   name: StepName
   /** Absent if it succeeded. */
-  failure?: Failure
+  failure?: StepFailure
 }
 
 /** The result of a run. */

@@ -8,7 +8,7 @@ import { upperFirst } from '../report/text/english.ts'
 import { code } from '../report/text/markdown.ts'
 import { nameNodes } from '../report/text/names.ts'
 import { formatDuration } from '../report/text/numbers.ts'
-import { type CanaryContext, describeFailure, REMEDIATIONS } from './failure-messages.ts'
+import { type CanaryContext, describeStepFailure, STEP_REMEDIATIONS } from './failure-messages.ts'
 import {
   type CanaryInputs,
   type CanaryResult,
@@ -40,7 +40,7 @@ export const toGateRow = (gate: Verdict, { capability }: CanaryInputs): Row =>
 /** A step's row in the table. */
 export function toStepRow({ name, failure }: Step, gate: Verdict, inputs: CanaryInputs): Row {
   const title = upperFirst(STEP_TITLES[name])
-  if (failure) return toRow('failure', title, describeFailure(failure, inputs))
+  if (failure) return toRow('failure', title, describeStepFailure(failure, inputs))
 
   const queue = code(inputs.queue)
   const messageCount = createMessages(inputs.partitions).length
@@ -92,7 +92,9 @@ export function describeResult(
   // Only the first failure gets advice. A deletion that also fails usually has the same cause.
   const first = result.steps.find(({ failure }) => failure)
   const failure = first?.failure ?? { code: 'canceled' }
-  const advice = [`${describeFailure(failure, inputs)}. ${REMEDIATIONS[failure.code](context)}`]
+  const advice = [
+    `${describeStepFailure(failure, inputs)}. ${STEP_REMEDIATIONS[failure.code](context)}`,
+  ]
   const leftovers = describeLeftovers(result, inputs)
   if (result.isCanceled || !first) return { ...common, ...CANCELED, advice, closing: leftovers }
   return {

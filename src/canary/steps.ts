@@ -6,9 +6,9 @@ import { mayStillCreateQueue } from './errors.ts'
 import {
   type CanaryInputs,
   type CanaryResult,
-  type Failure,
   type Step,
   StepError,
+  type StepFailure,
   type StepName,
 } from './model.ts'
 import {
@@ -37,7 +37,7 @@ export async function runSteps(
   { leaderDeadline, deletionRetryMs, signal, onStep }: RunOptions,
 ): Promise<CanaryResult> {
   const steps: Step[] = []
-  async function run(name: StepName, work: () => Promise<void>): Promise<Failure | undefined> {
+  async function run(name: StepName, work: () => Promise<void>): Promise<StepFailure | undefined> {
     const step: Step = await work().then(
       () => ({ name }),
       (error: unknown) => ({ name, failure: toFailure(error) }),
@@ -74,5 +74,5 @@ export async function runSteps(
 }
 
 /** Anything but a `StepError` is a bug in the canary. It must not skip the deletion either. */
-const toFailure = (error: unknown): Failure =>
+const toFailure = (error: unknown): StepFailure =>
   error instanceof StepError ? error.failure : { code: 'other', evidence: `${error}` }

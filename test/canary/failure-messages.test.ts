@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { classifyMessage } from '../../src/canary/errors.ts'
-import { describeFailure, REMEDIATIONS } from '../../src/canary/failure-messages.ts'
+import { describeStepFailure, STEP_REMEDIATIONS } from '../../src/canary/failure-messages.ts'
 import { readCanaryInputs } from '../../src/canary/inputs.ts'
 import { contextOf, readerOf } from '../builders/inputs.ts'
 import { listed } from '../builders/nodes.ts'
@@ -55,14 +55,14 @@ test('every message matches its snapshot', async () => {
   const explain = (code, values) => {
     const [, call, evidence] = [...ERRORS, ...DETECTED].find(([other]) => other === code)
     const inputs = readCanaryInputs(readerOf({ peers: 'kv01', ...values }))
-    const observed = describeFailure(
+    const observed = describeStepFailure(
       { code, call, evidence, timeoutMs: 3_000, node: listed('kv01') },
       inputs,
     )
-    return `### ${code}\n\n${observed}. ${REMEDIATIONS[code](contextOf({}, { inputs }))}\n`
+    return `### ${code}\n\n${observed}. ${STEP_REMEDIATIONS[code](contextOf({}, { inputs }))}\n`
   }
   const page = [
-    ...Object.keys(REMEDIATIONS).map((code) => explain(code)),
+    ...Object.keys(STEP_REMEDIATIONS).map((code) => explain(code)),
     explain('unauthorized', { 'access-key-id': 'id', 'secret-access-key': 'secret' }),
   ]
   await expect(page.join('\n')).toMatchFileSnapshot('../snapshots/canary-messages.md')
