@@ -1021,14 +1021,14 @@ function describeRequest(request) {
     const { method, url, resolvedAddress, proxy, response, members = [], failure, durationMs, } = request;
     const error = (failure?.cause ?? failure)?.error;
     const fields = [
-        `${method} ${(0,text_markdown/* code */.aY)(url, 400)}`,
+        `${method} ${(0,text_markdown/* codeSpan */.SS)(url, 400)}`,
         resolvedAddress && `address ${resolvedAddress}`,
         `proxy ${proxy ?? 'none'}`,
         response && `HTTP ${response.statusCode}`,
-        response && `body ${(0,text_markdown/* code */.aY)(`${response.body}`, 300)}`,
+        response && `body ${(0,text_markdown/* codeSpan */.SS)(`${response.body}`, 300)}`,
         members.length > 0 && `members ${(0,names/* nameMembers */.PZ)(members, 50)}`,
         failure && (0,node_descriptions/* describeFailure */.Ic)(failure),
-        error && `error ${(0,text_markdown/* code */.aY)(error, 300)}`,
+        error && `error ${(0,text_markdown/* codeSpan */.SS)(error, 300)}`,
         `${durationMs} ms`,
     ];
     return (0,text_markdown/* toPlainText */.bo)(fields.filter(Boolean).join(' | '));
@@ -1073,7 +1073,7 @@ function renderSummary(report, date) {
         `## ${ICONS[tone]} ${headline}`,
         ...warnings.map((text) => (tone === 'warning' ? text : `${ICONS.warning} ${text}`)),
         ...notes,
-        ...inputWarnings.map((line) => `${ICONS.warning} ${(0,text_markdown/* code */.aY)(line)}`),
+        ...inputWarnings.map((line) => `${ICONS.warning} ${(0,text_markdown/* codeSpan */.SS)(line)}`),
         table && (isLong ? renderFailingRows(table) : renderTable(table.rows)),
         advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
         (0,text_markdown/* toNumberedList */.SO)(advice),
@@ -4877,7 +4877,7 @@ const downRunbook = (context) => (0,_text_inputs_and_links_js__WEBPACK_IMPORTED_
 const checkProcess = (context) => `Check whether elastickv is running there, and read its log. Don't restart the other nodes. ${downRunbook(context)}`;
 const useScheme = (scheme) => (context, nodes) => {
     const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .addressWithPort */ .s$)(url)}`);
-    return `In ${peers(context)}, use ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .code */ .aY)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
+    return `In ${peers(context)}, use ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .codeSpan */ .SS)(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`;
 };
 const useSqsPort = (context, nodes) => {
     const hasTriedDefault = nodes.some(({ url }) => url.port === _model_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_SQS_PORT */ .Ls);
@@ -4889,8 +4889,8 @@ const checkResponder = (context, nodes) => nodes.some(({ proxy }) => proxy)
 const bypassProxy = (context, nodes) => {
     const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)]);
     const setting = context.isCli
-        ? `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .code */ .aY)(`no_proxy=${[...hosts].join()}`)} in the environment`
-        : `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .code */ .aY)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
+        ? `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .codeSpan */ .SS)(`no_proxy=${[...hosts].join()}`)} in the environment`
+        : `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .codeSpan */ .SS)(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``;
     return `To bypass ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}'s proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
 };
 const REMEDIATIONS = {
@@ -5169,7 +5169,7 @@ function describeError(error, { isCli }) {
         return {
             tone: 'failure',
             headline: 'Failed: invalid input, so no node was probed',
-            advice: error.errors.map((line) => (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(line)),
+            advice: error.errors.map((line) => (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .codeSpan */ .SS)(line)),
             closing: isCli ? 'Run `htfifo-gate --help` for usage.' : HOW_TO_RERUN,
         };
     if (error instanceof _model_js__WEBPACK_IMPORTED_MODULE_0__/* .OutputError */ .u7)
@@ -5177,14 +5177,14 @@ function describeError(error, { isCli }) {
             tone: 'failure',
             headline: 'Failed: could not write the step outputs',
             advice: [
-                `Writing to \`GITHUB_OUTPUT\` failed: ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(error.message, 300)}. If this job runs in a container, its user must be able to write the runner's files, so set \`--user\` in the container's \`options\` to the runner's UID.`,
+                `Writing to \`GITHUB_OUTPUT\` failed: ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .codeSpan */ .SS)(error.message, 300)}. If this job runs in a container, its user must be able to write the runner's files, so set \`--user\` in the container's \`options\` to the runner's UID.`,
             ],
         };
     return {
         tone: 'failure',
         headline: 'Failed: htfifo-gate crashed',
         advice: [
-            `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .code */ .aY)(`${error}`, 300)} is a bug in htfifo-gate ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .VERSION */ .xv}, and says nothing about your nodes. Please report it, with the stack trace from the log.`,
+            `${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_1__/* .codeSpan */ .SS)(`${error}`, 300)} is a bug in htfifo-gate ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .VERSION */ .xv}, and says nothing about your nodes. Please report it, with the stack trace from the log.`,
         ],
     };
 }
@@ -5238,7 +5238,7 @@ function input({ isCli }, name, value) {
     if (name === 'peers' && isCli)
         return 'the node list';
     const label = isCli ? `--${name}` : name;
-    return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(value ? `${label}${isCli ? '' : ':'} ${value}` : label);
+    return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .codeSpan */ .SS)(value ? `${label}${isCli ? '' : ':'} ${value}` : label);
 }
 const runner = ({ isCli }) => (isCli ? 'this machine' : 'this runner');
 const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
@@ -5262,7 +5262,7 @@ const networkGuide = ({ docsUrl }) => `[Network access](${docsUrl}/docs/network.
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   SO: () => (/* binding */ toNumberedList),
-/* harmony export */   aY: () => (/* binding */ code),
+/* harmony export */   SS: () => (/* binding */ codeSpan),
 /* harmony export */   bo: () => (/* binding */ toPlainText),
 /* harmony export */   bp: () => (/* binding */ untrusted),
 /* harmony export */   gD: () => (/* binding */ toLogLine)
@@ -5271,7 +5271,7 @@ const toOneLine = (text) => text.replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, ' ');
 const toLogLine = (text) => toOneLine(text)
     .replace(/##(?=\w*\[)/g, '# #')
     .replace(/^\s*:(?=:)/, ': ');
-function code(text, maxLength = Number.POSITIVE_INFINITY) {
+function codeSpan(text, maxLength = Number.POSITIVE_INFINITY) {
     const line = toOneLine(text).trim() || '""';
     const content = line.length > maxLength ? toOneLine(`${line.slice(0, maxLength - 1)}…`) : line;
     let fence = '`';
@@ -5279,7 +5279,7 @@ function code(text, maxLength = Number.POSITIVE_INFINITY) {
         fence += '`';
     return fence === '`' ? `\`${content}\`` : `${fence} ${content} ${fence}`;
 }
-const untrusted = (text) => code(text, 100);
+const untrusted = (text) => codeSpan(text, 100);
 const MARKUP = /(``+) (.*?) \1|`([^`]*)`|\[([\w ]+)\]\((\S+)\)|\*\*/g;
 const toPlainText = (markdown, { keepBackticks = false } = {}) => markdown.replace(MARKUP, (match, _fence, padded, span, label, url) => {
     const content = padded ?? span;
@@ -5316,10 +5316,10 @@ function toNumberedList(items) {
 
 function nameNode({ name, url }) {
     const address = addressWithPort(url);
-    return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(name ? `${name} (${address})` : address, 150);
+    return (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .codeSpan */ .SS)(name ? `${name} (${address})` : address, 150);
 }
 const nameNodes = (nodes, limit) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)(nodes.map(nameNode), limit);
-const nameQueues = (queues) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .code */ .aY)(name)));
+const nameQueues = (queues) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)(queues.map(({ name }) => (0,_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .codeSpan */ .SS)(name)));
 const nameMembers = (members, limit = 5) => (0,_english_js__WEBPACK_IMPORTED_MODULE_1__/* .joinItems */ .Vp)([...new Set(members.map(({ id, host }) => `${id} at ${host}`))].map(_markdown_js__WEBPACK_IMPORTED_MODULE_0__/* .untrusted */ .bp), limit);
 function addressWithPort({ protocol, hostname, port, pathname }) {
     const defaultPort = protocol === 'https:' ? 443 : 80;
@@ -5416,7 +5416,7 @@ function warnAboutAliases({ nodes }, context) {
         return [];
     const more = others.length > 0 ? ` ${(0,names/* nameNodes */.db)(others.flat())} share addresses too.` : '';
     return [
-        `**A node may be missing.** ${(0,names/* nameNodes */.db)(aliases)} resolve to the same address, ${(0,markdown/* code */.aY)((0,identity/* hostOf */.w4)(aliases[0]))}, so they count as one node.${more} Check their DNS records, and their spelling in ${(0,inputs_and_links/* input */.hF)(context, 'peers')}.`,
+        `**A node may be missing.** ${(0,names/* nameNodes */.db)(aliases)} resolve to the same address, ${(0,markdown/* codeSpan */.SS)((0,identity/* hostOf */.w4)(aliases[0]))}, so they count as one node.${more} Check their DNS records, and their spelling in ${(0,inputs_and_links/* input */.hF)(context, 'peers')}.`,
     ];
 }
 function warnAboutSeparateClusters({ nodes, separateNodes }, context) {
@@ -5456,7 +5456,7 @@ function toRow(node, failureTone) {
     const { health, failure, latencyMs, isListed } = node;
     const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable';
     const hasList = hasResponded && health.status !== 'malformed' && health.status !== 'http-error';
-    const capabilities = health.capabilities.length > 0 ? (0,markdown/* code */.aY)(health.capabilities.join(', '), 50) : 'none';
+    const capabilities = health.capabilities.length > 0 ? (0,markdown/* codeSpan */.SS)(health.capabilities.join(', '), 50) : 'none';
     return {
         tone: failure ? failureTone : 'success',
         cells: {

@@ -3,7 +3,7 @@ import { checkClocks, PRESERVE_HEADERS } from '../report/messages/lookup-remedia
 import { adviseUpgrade } from '../report/messages/message-loss.ts'
 import { suggestTimeout } from '../report/messages/node-remediations.ts'
 import { runbook } from '../report/text/inputs-and-links.ts'
-import { code } from '../report/text/markdown.ts'
+import { codeSpan } from '../report/text/markdown.ts'
 import { nameNode } from '../report/text/names.ts'
 import { formatDuration } from '../report/text/numbers.ts'
 import type { CanaryInputs, StepFailure, StepFailureCode } from './model.ts'
@@ -14,16 +14,16 @@ export type CanaryContext = Context & { inputs: CanaryInputs }
 /** Says which node failed which call, and quotes its error. */
 export function describeStepFailure(failure: StepFailure, { queue }: CanaryInputs): string {
   const node = failure.node ? nameNode(failure.node) : 'The canary'
-  const call = code(failure.call ?? '')
+  const call = codeSpan(failure.call ?? '')
   // Long enough for the 96 messages of 32 partitions, both sent and received.
-  const evidence = code(failure.evidence ?? '', failure.code === 'wrong-messages' ? 800 : 300)
+  const evidence = codeSpan(failure.evidence ?? '', failure.code === 'wrong-messages' ? 800 : 300)
   switch (failure.code) {
     case 'canceled':
       return 'The run was canceled'
     case 'wrong-messages':
       return `Messages were lost, duplicated or reordered: ${evidence}`
     case 'foreign-queue':
-      return `${node} has a queue ${code(queue)} that no canary created`
+      return `${node} has a queue ${codeSpan(queue)} that no canary created`
     case 'timeout':
       return `${node} did not answer ${call} within ${formatDuration(failure.timeoutMs ?? 0)}`
     default:
@@ -51,7 +51,7 @@ export const STEP_REMEDIATIONS: Record<StepFailureCode, (context: CanaryContext)
   'peer-not-ready': (context) =>
     `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${queueCreationRunbook(context)}`,
   'queue-not-mapped': (context) =>
-    `Check whether \`--sqsFifoPartitionMap\` has an entry for ${code(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
+    `Check whether \`--sqsFifoPartitionMap\` has an entry for ${codeSpan(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
   'too-old': (context) =>
     `The leader is too old, even though it advertises the capability. ${adviseUpgrade(context)}`,
   unauthorized: ({ inputs }) =>

@@ -5,7 +5,7 @@ import { describeMembership, describeScope, warnAboutPeers } from '../report/mes
 import { CANCELED, HOW_TO_RERUN } from '../report/messages/run-errors.ts'
 import type { Report, Row, Timeline, Tone } from '../report/report.ts'
 import { upperFirst } from '../report/text/english.ts'
-import { code } from '../report/text/markdown.ts'
+import { codeSpan } from '../report/text/markdown.ts'
 import { nameNodes } from '../report/text/names.ts'
 import { formatDuration } from '../report/text/numbers.ts'
 import { type CanaryContext, describeStepFailure, STEP_REMEDIATIONS } from './failure-messages.ts'
@@ -42,7 +42,7 @@ export function toStepRow({ name, failure }: Step, gate: Verdict, inputs: Canary
   const title = upperFirst(STEP_TITLES[name])
   if (failure) return toRow('failure', title, describeStepFailure(failure, inputs))
 
-  const queue = code(inputs.queue)
+  const queue = codeSpan(inputs.queue)
   const messageCount = createMessages(inputs.partitions).length
   const details: Record<StepName, string> = {
     cleanup: `No ${queue} remains`,
@@ -79,7 +79,7 @@ export function describeResult(
     footer: [`timeout ${formatDuration(inputs.timeoutMs)}`, describeMembership(gate)],
   }
   if (isProven(result)) {
-    const condition = `If the nodes use \`--sqsFifoPartitionMap\`, this holds for your own queues only if the map is the same on every node and puts them on the same Raft groups as ${code(inputs.queue)}.`
+    const condition = `If the nodes use \`--sqsFifoPartitionMap\`, this holds for your own queues only if the map is the same on every node and puts them on the same Raft groups as ${codeSpan(inputs.queue)}.`
     return {
       ...common,
       tone: 'success',
@@ -110,5 +110,5 @@ const describeLeftovers = (result: CanaryResult, { queue }: CanaryInputs): strin
   ({
     'not-created': 'The canary did not create a queue.',
     deleted: 'The canary left no queue behind.',
-    'may-remain': `The canary may have left ${code(queue)} behind. The next run deletes it.`,
+    'may-remain': `The canary may have left ${codeSpan(queue)} behind. The next run deletes it.`,
   })[result.queue]

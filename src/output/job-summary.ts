@@ -1,6 +1,6 @@
 import { VERSION } from '../model.ts'
 import type { Report, Row, Table, Timeline, Tone } from '../report/report.ts'
-import { code, toNumberedList } from '../report/text/markdown.ts'
+import { codeSpan, toNumberedList } from '../report/text/markdown.ts'
 import { formatSeconds } from '../report/text/numbers.ts'
 
 /** The icon for each tone. */
@@ -20,7 +20,7 @@ export function renderSummary(report: Report, date: Date): string {
     `## ${ICONS[tone]} ${headline}`,
     ...warnings.map((text) => (tone === 'warning' ? text : `${ICONS.warning} ${text}`)),
     ...notes,
-    ...inputWarnings.map((line) => `${ICONS.warning} ${code(line)}`),
+    ...inputWarnings.map((line) => `${ICONS.warning} ${codeSpan(line)}`),
     table && (isLong ? renderFailingRows(table) : renderTable(table.rows)),
     advice.length > 0 && `### What to do${advice.length > 1 ? ', in this order' : ''}`,
     toNumberedList(advice),

@@ -1,7 +1,7 @@
 import type { RequiredNode } from '../model.ts'
 import { detailOf, statusOf } from './messages/node-descriptions.ts'
 import type { Row, Tone } from './report.ts'
-import { code } from './text/markdown.ts'
+import { codeSpan } from './text/markdown.ts'
 import { nameNode } from './text/names.ts'
 
 /** A node's row in the table. */
@@ -10,7 +10,7 @@ export function toRow(node: RequiredNode, failureTone: Tone): Row {
   const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable'
   const hasList = hasResponded && health.status !== 'malformed' && health.status !== 'http-error'
   const capabilities =
-    health.capabilities.length > 0 ? code(health.capabilities.join(', '), 50) : 'none'
+    health.capabilities.length > 0 ? codeSpan(health.capabilities.join(', '), 50) : 'none'
   return {
     tone: failure ? failureTone : 'success',
     cells: {

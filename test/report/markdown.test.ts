@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { code, toLogLine, toPlainText, untrusted } from '../../src/report/text/markdown.ts'
+import { codeSpan, toLogLine, toPlainText, untrusted } from '../../src/report/text/markdown.ts'
 
 test.each([
   ['a\r\n::error::b\u2028c', 'a ::error::b c'],
@@ -17,14 +17,14 @@ test.each([
   ['a `` b`c', '``` a `` b`c ```'],
   ['`', '`` ` ``'],
 ])('%j becomes the code span %j, and comes back unchanged', (text, span) => {
-  expect(code(text)).toBe(span)
+  expect(codeSpan(text)).toBe(span)
   expect(toPlainText(`**${span}** or ${span}. [Runbook](https://x/#y)`)).toBe(
     `${text} or ${text}. Runbook: https://x/#y`,
   )
 })
 
 test('a code span is one line, and never empty', () => {
-  expect([code('a\nb'), code('\n')]).toEqual(['`a b`', '`""`'])
+  expect([codeSpan('a\nb'), codeSpan('\n')]).toEqual(['`a b`', '`""`'])
 })
 
 test('untrusted text is truncated, without leaving half a character', () => {

@@ -1,5 +1,5 @@
 import type { RequestTrace } from '../../model.ts'
-import { code, toPlainText } from '../text/markdown.ts'
+import { codeSpan, toPlainText } from '../text/markdown.ts'
 import { nameMembers } from '../text/names.ts'
 import { describeFailure } from './node-descriptions.ts'
 
@@ -17,14 +17,14 @@ export function describeRequest(request: RequestTrace): string {
   } = request
   const error = (failure?.cause ?? failure)?.error
   const fields = [
-    `${method} ${code(url, 400)}`,
+    `${method} ${codeSpan(url, 400)}`,
     resolvedAddress && `address ${resolvedAddress}`,
     `proxy ${proxy ?? 'none'}`,
     response && `HTTP ${response.statusCode}`,
-    response && `body ${code(`${response.body}`, 300)}`,
+    response && `body ${codeSpan(`${response.body}`, 300)}`,
     members.length > 0 && `members ${nameMembers(members, 50)}`,
     failure && describeFailure(failure),
-    error && `error ${code(error, 300)}`,
+    error && `error ${codeSpan(error, 300)}`,
     `${durationMs} ms`,
   ]
   return toPlainText(fields.filter(Boolean).join(' | '))

@@ -4,7 +4,7 @@ import { endpointOf, findDistinct, hostOf, isLoopback } from '../../policy/ident
 import { groupBy } from '../group-by.ts'
 import { upperFirst } from '../text/english.ts'
 import { input, runbook } from '../text/inputs-and-links.ts'
-import { code } from '../text/markdown.ts'
+import { codeSpan } from '../text/markdown.ts'
 import { nameNodes } from '../text/names.ts'
 
 /** A neutral remark for when discovery found nodes missing from the list, or didn't verify a pass. */
@@ -45,7 +45,7 @@ function warnAboutAliases({ nodes }: Evaluation, context: Context): string[] {
   if (!aliases) return []
   const more = others.length > 0 ? ` ${nameNodes(others.flat())} share addresses too.` : ''
   return [
-    `**A node may be missing.** ${nameNodes(aliases)} resolve to the same address, ${code(hostOf(aliases[0]))}, so they count as one node.${more} Check their DNS records, and their spelling in ${input(context, 'peers')}.`,
+    `**A node may be missing.** ${nameNodes(aliases)} resolve to the same address, ${codeSpan(hostOf(aliases[0]))}, so they count as one node.${more} Check their DNS records, and their spelling in ${input(context, 'peers')}.`,
   ]
 }
 

@@ -3,7 +3,7 @@ import { type Context, type RequiredNode, USUAL_SQS_PORT, type Verdict } from '.
 import { findOldNodes, mayHaveSplit } from '../../policy/message-loss.ts'
 import { upperFirst } from '../text/english.ts'
 import { input, networkGuide, runbook, runner } from '../text/inputs-and-links.ts'
-import { code } from '../text/markdown.ts'
+import { codeSpan } from '../text/markdown.ts'
 import { addressWithPort, nameMembers } from '../text/names.ts'
 import { formatDuration } from '../text/numbers.ts'
 
@@ -22,7 +22,7 @@ const checkProcess = (context: Context) =>
 
 const useScheme = (scheme: string) => (context: Context, nodes: RequiredNode[]) => {
   const urls = nodes.slice(0, 10).map(({ url }) => `${scheme}://${addressWithPort(url)}`)
-  return `In ${peers(context)}, use ${code(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`
+  return `In ${peers(context)}, use ${codeSpan(urls.join(', '))}${nodes.length > 10 ? ' and so on' : ''}.`
 }
 
 const useSqsPort = (context: Context, nodes: RequiredNode[]) => {
@@ -39,8 +39,8 @@ const bypassProxy = (context: Context, nodes: RequiredNode[]) => {
   // The new value replaces the runner's, so it has to include the existing entries.
   const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)])
   const setting = context.isCli
-    ? `${code(`no_proxy=${[...hosts].join()}`)} in the environment`
-    : `${code(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``
+    ? `${codeSpan(`no_proxy=${[...hosts].join()}`)} in the environment`
+    : `${codeSpan(`no_proxy: ${[...hosts].join()}`)} in the step's \`env\``
   return `To bypass ${runner(context)}'s proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`
 }
 

@@ -1,6 +1,6 @@
 import { InputError, type Invocation, OutputError, VERSION } from '../../model.ts'
 import type { Report } from '../report.ts'
-import { code } from '../text/markdown.ts'
+import { codeSpan } from '../text/markdown.ts'
 
 /** GitHub reruns a job with its original workflow file, which surprises people. */
 export const HOW_TO_RERUN =
@@ -26,7 +26,7 @@ export function describeError(error: unknown, { isCli }: Invocation): Report {
     return {
       tone: 'failure',
       headline: 'Failed: invalid input, so no node was probed',
-      advice: error.errors.map((line) => code(line)),
+      advice: error.errors.map((line) => codeSpan(line)),
       closing: isCli ? 'Run `htfifo-gate --help` for usage.' : HOW_TO_RERUN,
     }
   if (error instanceof OutputError)
@@ -34,14 +34,14 @@ export function describeError(error: unknown, { isCli }: Invocation): Report {
       tone: 'failure',
       headline: 'Failed: could not write the step outputs',
       advice: [
-        `Writing to \`GITHUB_OUTPUT\` failed: ${code(error.message, 300)}. If this job runs in a container, its user must be able to write the runner's files, so set \`--user\` in the container's \`options\` to the runner's UID.`,
+        `Writing to \`GITHUB_OUTPUT\` failed: ${codeSpan(error.message, 300)}. If this job runs in a container, its user must be able to write the runner's files, so set \`--user\` in the container's \`options\` to the runner's UID.`,
       ],
     }
   return {
     tone: 'failure',
     headline: 'Failed: htfifo-gate crashed',
     advice: [
-      `${code(`${error}`, 300)} is a bug in htfifo-gate ${VERSION}, and says nothing about your nodes. Please report it, with the stack trace from the log.`,
+      `${codeSpan(`${error}`, 300)} is a bug in htfifo-gate ${VERSION}, and says nothing about your nodes. Please report it, with the stack trace from the log.`,
     ],
   }
 }

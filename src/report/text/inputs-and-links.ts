@@ -1,11 +1,11 @@
 import type { Context } from '../../model.ts'
-import { code } from './markdown.ts'
+import { codeSpan } from './markdown.ts'
 
 /** Writes an input the way the user would: `wait: 5m` in a workflow, `--wait 5m` in the CLI. */
 export function input({ isCli }: Context, name: string, value?: string): string {
   if (name === 'peers' && isCli) return 'the node list'
   const label = isCli ? `--${name}` : name
-  return code(value ? `${label}${isCli ? '' : ':'} ${value}` : label)
+  return codeSpan(value ? `${label}${isCli ? '' : ':'} ${value}` : label)
 }
 
 /** Names the machine that the gate runs on. */

@@ -1,11 +1,11 @@
 import type { ClusterNode, LookupResult, Member } from '../../model.ts'
 import { joinItems } from './english.ts'
-import { code, untrusted } from './markdown.ts'
+import { codeSpan, untrusted } from './markdown.ts'
 
 /** Names a node by the user's label, if any, and the address that was probed. */
 export function nameNode({ name, url }: ClusterNode): string {
   const address = addressWithPort(url)
-  return code(name ? `${name} (${address})` : address, 150)
+  return codeSpan(name ? `${name} (${address})` : address, 150)
 }
 
 /** Names a few nodes, and counts the rest. */
@@ -14,7 +14,7 @@ export const nameNodes = (nodes: ClusterNode[], limit?: number): string =>
 
 /** Names a few queues, and counts the rest. */
 export const nameQueues = (queues: LookupResult[]): string =>
-  joinItems(queues.map(({ name }) => code(name)))
+  joinItems(queues.map(({ name }) => codeSpan(name)))
 
 /** Names a few members, such as "n1 at 10.0.0.1 and n2 at 10.0.0.2", and counts the rest. */
 export const nameMembers = (members: Member[], limit = 5): string =>
