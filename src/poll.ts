@@ -10,17 +10,17 @@ import { Wait } from './wait.ts'
 
 /** Follows the polls of a run. */
 export interface PollListener {
-  /** Takes each poll as soon as its probes have finished, as a failure: nothing is decided yet. */
-  onProbed?(poll: Verdict): void
+  /** Takes each poll once its probes have finished, in case the run is canceled. It counts as failed. */
+  onProbed(poll: Verdict): void
   /** Takes each poll after which the run keeps waiting. */
-  onRetry?(poll: Verdict): void
+  onRetry(poll: Verdict): void
 }
 
 /** Polls the cluster until the gate passes or `wait` runs out, and returns the last poll's verdict. */
 export async function pollCluster(
   inputs: Inputs,
   network: Network,
-  listener: PollListener = {},
+  { onProbed, onRetry }: PollListener,
 ): Promise<Verdict> {
   configureDns(inputs.peers.length, inputs.timeoutMs)
   const wait = new Wait(inputs.waitMs)
@@ -30,14 +30,11 @@ export async function pollCluster(
     const probed = await probeCluster(inputs, network, history)
     const evaluation = evaluate(probed, inputs.raft.mode)
     history = remember(history, probed, evaluation.nodes)
-    listener.onProbed?.(queues.showUndecided(evaluation))
+    onProbed(queues.addQueuesAtRisk({ ...evaluation, outcome: 'failed', queues: [] }))
 
-    // Only `confirm` can affect the verdict. The `show` methods add the queues' states for the report.
-    const verdict = decide(evaluation, await queues.confirm(evaluation))
-    if (!isWorthRetrying(verdict) || wait.isOver) return queues.show(verdict)
-
-    const shown = await queues.showWhileWaiting(verdict, wait.leftMs)
-    listener.onRetry?.(shown)
+    const verdict = decide(evaluation, await queues.lookUpForVerdict(evaluation))
+    if (!isWorthRetrying(verdict) || wait.isOver) return queues.lookUpForReport(verdict)
+    onRetry(await queues.lookUpForReport(verdict, wait.leftMs))
     await wait.untilNextPoll()
   }
 }

@@ -3,13 +3,12 @@ import {
   type ClusterNode,
   type Evaluation,
   type Inputs,
-  isDefinite,
   isReady,
   type LookupResult,
   type Verdict,
 } from './model.ts'
+import { findOldNodes } from './policy/message-loss.ts'
 import { findRetryable, mergeAnswers } from './policy/queue-answers.ts'
-import { addQueueStates, NO_LOOKUPS, recordLookup } from './policy/queue-history.ts'
 import { isExcusable } from './policy/verdict.ts'
 import { withDeadline } from './probe/deadline.ts'
 import type { Network } from './probe/http.ts'
@@ -19,51 +18,51 @@ import { lookUpQueues } from './probe/queue-lookup.ts'
 const ELECTION_GRACE_MS = 5_000
 const LOOKUP_INTERVAL_MS = 250
 
-/** Decides when to look up `queues` during a run. Only what `confirm` returns can affect a verdict. */
+/** Looks up `queues` in every poll: for the verdict if that depends on them, or else for the report. */
 export class QueueCheck {
   readonly #inputs: Inputs
   readonly #network: Network
-  #history = NO_LOOKUPS
+  /** The queues that any node has reported as partitioned, in any poll. Never decides a verdict. */
+  readonly #partitioned = new Map<string, LookupResult>()
 
   constructor(inputs: Inputs, network: Network) {
     this.#inputs = inputs
     this.#network = network
   }
 
-  /** Returns fresh answers if the verdict depends on them, and otherwise none. */
-  async confirm(evaluation: Evaluation): Promise<LookupResult[]> {
+  /** Returns fresh results if the verdict depends on them, and otherwise none. */
+  async lookUpForVerdict(evaluation: Evaluation): Promise<LookupResult[]> {
     if (!isExcusable(evaluation)) return []
-    this.#record(await lookUpWithRetries(evaluation, this.#inputs, this.#network))
-    return this.#history.latest
+    return this.#record(await lookUpWithRetries(evaluation, this.#inputs, this.#network))
   }
 
-  /** Adds fresh answers to the final verdict, for the report. */
-  async show(verdict: Verdict): Promise<Verdict> {
-    if (!isExcusable(verdict)) await this.#preview(verdict, this.#inputs.timeoutMs)
-    return addQueueStates(verdict, this.#history)
+  /** Adds the queues' states to a verdict. If it has none yet, looks them up within `limitMs`. */
+  async lookUpForReport(verdict: Verdict, limitMs = Infinity): Promise<Verdict> {
+    if (verdict.outcome === 'passed-with-warning') return verdict
+    const inputs = { ...this.#inputs, timeoutMs: Math.min(this.#inputs.timeoutMs, limitMs) }
+    const queues = isExcusable(verdict)
+      ? verdict.queues // `lookUpForVerdict` has just looked them up.
+      : this.#record(await lookUpOnce(verdict, inputs, this.#network))
+    return this.addQueuesAtRisk({ ...verdict, queues })
   }
 
-  /** Adds the latest answers to an interim verdict. Looks them up only if there are none yet. */
-  async showWhileWaiting(verdict: Verdict, leftMs: number): Promise<Verdict> {
-    const hasAnswers = this.#history.latest.some(({ state }) => state !== 'not-queried')
-    if (!isExcusable(verdict) && !hasAnswers)
-      await this.#preview(verdict, Math.min(this.#inputs.timeoutMs, leftMs))
-    return addQueueStates(verdict, this.#history)
+  /**
+   * If a node is too old, shows a queue as partitioned if any lookup so far has found it so. The
+   * latest result may be wrong, because an old leader reports a partitioned queue as an ordinary one.
+   */
+  addQueuesAtRisk(verdict: Verdict): Verdict {
+    if (verdict.outcome !== 'failed' || findOldNodes(verdict).length === 0) return verdict
+    const queues = new Map(verdict.queues.map((queue) => [queue.name, queue]))
+    for (const [name, queue] of this.#partitioned) queues.set(name, queue)
+    return { ...verdict, queues: [...queues.values()] }
   }
 
-  /** Returns what a run shows if it is canceled before this poll's lookup ends. */
-  showUndecided(evaluation: Evaluation): Verdict {
-    const poll = addQueueStates({ ...evaluation, outcome: 'failed', queues: [] }, this.#history)
-    // The reason why an earlier lookup failed may no longer apply.
-    return { ...evaluation, outcome: 'failed', queues: poll.queues.filter(isDefinite) }
-  }
-
-  async #preview(evaluation: Evaluation, timeoutMs: number): Promise<void> {
-    this.#record(await lookUpOnce(evaluation, { ...this.#inputs, timeoutMs }, this.#network))
-  }
-
-  #record(answers: LookupResult[]): void {
-    this.#history = recordLookup(this.#history, this.#inputs.queues, answers)
+  /** Remembers the partitioned queues, and merges all nodes' answers into one result per queue. */
+  #record(answers: LookupResult[]): LookupResult[] {
+    for (const answer of answers)
+      if (answer.state === 'partitioned') this.#partitioned.set(answer.name, answer)
+    const unchecked = this.#inputs.queues.map((name) => ({ name, state: 'not-queried' as const }))
+    return mergeAnswers([...unchecked, ...answers])
   }
 }
 

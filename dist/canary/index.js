@@ -26783,7 +26783,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7625);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6759);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7568);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
 /* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7484);
@@ -28481,7 +28481,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 6759:
+/***/ 7568:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -30081,30 +30081,10 @@ function probeNode(node, inputs, network) {
     });
 }
 
-// EXTERNAL MODULE: ./src/policy/queue-answers.ts
-var queue_answers = __nccwpck_require__(5867);
 // EXTERNAL MODULE: ./src/policy/message-loss.ts
 var message_loss = __nccwpck_require__(4273);
-;// CONCATENATED MODULE: ./src/policy/queue-history.ts
-
-
-const NO_LOOKUPS = { latest: [], partitioned: [] };
-function recordLookup(history, names, answers) {
-    const unchecked = names.map((name) => ({ name, state: 'not-queried' }));
-    const partitioned = answers.filter(({ state }) => state === 'partitioned');
-    return {
-        latest: (0,queue_answers/* mergeAnswers */.O$)([...unchecked, ...answers]),
-        partitioned: (0,queue_answers/* mergeAnswers */.O$)([...history.partitioned, ...partitioned]),
-    };
-}
-function addQueueStates(verdict, { latest, partitioned }) {
-    if (verdict.outcome === 'passed-with-warning')
-        return verdict;
-    const atRisk = (0,message_loss/* findOldNodes */.Ub)(verdict).length > 0 ? partitioned : [];
-    const queues = latest.map((queue) => atRisk.find(({ name }) => name === queue.name) ?? queue);
-    return { ...verdict, queues };
-}
-
+// EXTERNAL MODULE: ./src/policy/queue-answers.ts
+var queue_answers = __nccwpck_require__(5867);
 // EXTERNAL MODULE: ./node_modules/aws4/aws4.js
 var aws4 = __nccwpck_require__(8832);
 var aws4_default = /*#__PURE__*/__nccwpck_require__.n(aws4);
@@ -30203,37 +30183,39 @@ const LOOKUP_INTERVAL_MS = 250;
 class QueueCheck {
     #inputs;
     #network;
-    #history = NO_LOOKUPS;
+    #partitioned = new Map();
     constructor(inputs, network) {
         this.#inputs = inputs;
         this.#network = network;
     }
-    async confirm(evaluation) {
+    async lookUpForVerdict(evaluation) {
         if (!(0,policy_verdict/* isExcusable */.ZM)(evaluation))
             return [];
-        this.#record(await lookUpWithRetries(evaluation, this.#inputs, this.#network));
-        return this.#history.latest;
+        return this.#record(await lookUpWithRetries(evaluation, this.#inputs, this.#network));
     }
-    async show(verdict) {
-        if (!(0,policy_verdict/* isExcusable */.ZM)(verdict))
-            await this.#preview(verdict, this.#inputs.timeoutMs);
-        return addQueueStates(verdict, this.#history);
+    async lookUpForReport(verdict, limitMs = Infinity) {
+        if (verdict.outcome === 'passed-with-warning')
+            return verdict;
+        const inputs = { ...this.#inputs, timeoutMs: Math.min(this.#inputs.timeoutMs, limitMs) };
+        const queues = (0,policy_verdict/* isExcusable */.ZM)(verdict)
+            ? verdict.queues
+            : this.#record(await lookUpOnce(verdict, inputs, this.#network));
+        return this.addQueuesAtRisk({ ...verdict, queues });
     }
-    async showWhileWaiting(verdict, leftMs) {
-        const hasAnswers = this.#history.latest.some(({ state }) => state !== 'not-queried');
-        if (!(0,policy_verdict/* isExcusable */.ZM)(verdict) && !hasAnswers)
-            await this.#preview(verdict, Math.min(this.#inputs.timeoutMs, leftMs));
-        return addQueueStates(verdict, this.#history);
-    }
-    showUndecided(evaluation) {
-        const poll = addQueueStates({ ...evaluation, outcome: 'failed', queues: [] }, this.#history);
-        return { ...evaluation, outcome: 'failed', queues: poll.queues.filter(model/* isDefinite */.Nc) };
-    }
-    async #preview(evaluation, timeoutMs) {
-        this.#record(await lookUpOnce(evaluation, { ...this.#inputs, timeoutMs }, this.#network));
+    addQueuesAtRisk(verdict) {
+        if (verdict.outcome !== 'failed' || (0,message_loss/* findOldNodes */.Ub)(verdict).length === 0)
+            return verdict;
+        const queues = new Map(verdict.queues.map((queue) => [queue.name, queue]));
+        for (const [name, queue] of this.#partitioned)
+            queues.set(name, queue);
+        return { ...verdict, queues: [...queues.values()] };
     }
     #record(answers) {
-        this.#history = recordLookup(this.#history, this.#inputs.queues, answers);
+        for (const answer of answers)
+            if (answer.state === 'partitioned')
+                this.#partitioned.set(answer.name, answer);
+        const unchecked = this.#inputs.queues.map((name) => ({ name, state: 'not-queried' }));
+        return (0,queue_answers/* mergeAnswers */.O$)([...unchecked, ...answers]);
     }
 }
 async function lookUpWithRetries(evaluation, inputs, network) {
@@ -30292,7 +30274,7 @@ class Wait {
 
 
 
-async function pollCluster(inputs, network, listener = {}) {
+async function pollCluster(inputs, network, { onProbed, onRetry }) {
     (0,dns/* configureDns */._j)(inputs.peers.length, inputs.timeoutMs);
     const wait = new Wait(inputs.waitMs);
     const queues = new QueueCheck(inputs, network);
@@ -30301,12 +30283,11 @@ async function pollCluster(inputs, network, listener = {}) {
         const probed = await probeCluster(inputs, network, history);
         const evaluation = (0,policy_verdict/* evaluate */._3)(probed, inputs.raft.mode);
         history = (0,policy_history/* remember */.kY)(history, probed, evaluation.nodes);
-        listener.onProbed?.(queues.showUndecided(evaluation));
-        const verdict = (0,policy_verdict/* decide */.LD)(evaluation, await queues.confirm(evaluation));
+        onProbed(queues.addQueuesAtRisk({ ...evaluation, outcome: 'failed', queues: [] }));
+        const verdict = (0,policy_verdict/* decide */.LD)(evaluation, await queues.lookUpForVerdict(evaluation));
         if (!(0,policy_verdict/* isWorthRetrying */.J0)(verdict) || wait.isOver)
-            return queues.show(verdict);
-        const shown = await queues.showWhileWaiting(verdict, wait.leftMs);
-        listener.onRetry?.(shown);
+            return queues.lookUpForReport(verdict);
+        onRetry(await queues.lookUpForReport(verdict, wait.leftMs));
         await wait.untilNextPoll();
     }
 }

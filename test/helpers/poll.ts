@@ -6,14 +6,19 @@ import { inputsOf } from '../builders/inputs.ts'
 import { TIMEOUT } from '../fakes/cluster.ts'
 import { startFirewall } from '../fakes/firewall.ts'
 
+const ignore = () => undefined
+
 /**
  * Polls in this process, with a timeout that no busy machine exceeds. Discovery is off unless
  * `raft-port` is set. `bestEffort` queries that port as if it were the default one.
  */
-export function poll(values, { bestEffort = false, connect = connectDirectly, onRetry } = {}) {
+export function poll(
+  values,
+  { bestEffort = false, connect = connectDirectly, onRetry = ignore } = {},
+) {
   const inputs = inputsOf({ timeout: TIMEOUT, 'raft-port': 'none', ...values })
   if (bestEffort) inputs.raft = { ...inputs.raft, mode: 'best-effort' }
-  return pollCluster(inputs, { connect }, { onRetry })
+  return pollCluster(inputs, { connect }, { onProbed: ignore, onRetry })
 }
 
 /** Each node's name and status, as in the `report` output. */

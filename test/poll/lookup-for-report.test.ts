@@ -115,7 +115,7 @@ test('a queue at risk is named even if no node has the `capability`', async () =
   expect(advice[0]).toMatch(/too old.*orders\.fifo.*lost now/)
 })
 
-test('with `wait`, the lookup runs in the first poll with a ready node, and in the last', async () => {
+test('with `wait`, every poll looks the queues up on its ready nodes', async () => {
   useVirtualClock()
   const cluster = await startLookupCluster(['old', 'old'], { host })
   const changes = [{ n1: 'ready' }, {}, { n2: 'ready' }]
@@ -125,7 +125,7 @@ test('with `wait`, the lookup runs in the first poll with a ready node, and in t
     Object.assign(cluster.states, changes.shift())
   }
   await poll({ ...cluster.inputs, queues: 'orders.fifo', wait: '10m' }, { onRetry })
-  expect([...counts, cluster.lookups.length]).toEqual([0, 1, 1, 3])
+  expect([...counts, cluster.lookups.length]).toEqual([0, 1, 2, 4])
 })
 
 test('a queue stays at risk when an old leader later hides its partitions', async () => {
@@ -134,4 +134,12 @@ test('a queue stays at risk when an old leader later hides its partitions', asyn
   cluster.intercept = () => (cluster.lookups.length > 1 ? ORDINARY : undefined)
   const { queues } = await poll({ ...cluster.inputs, queues: 'orders.fifo', wait: '1s' })
   expect(queues).toMatchObject([{ state: 'partitioned' }])
+})
+
+test('a queue at risk is named even if an election hides it from the first and last polls', async () => {
+  useVirtualClock()
+  const cluster = await startLookupCluster(['ready', 'old'], { host })
+  cluster.intercept = () => (cluster.lookups.length === 2 ? undefined : NO_LEADER)
+  const { queues } = await poll({ ...cluster.inputs, queues: 'orders.fifo', wait: '2s' })
+  expect([cluster.lookups.length, ...queues]).toMatchObject([3, { state: 'partitioned' }])
 })
