@@ -116,6 +116,9 @@ export interface Failure<Code extends FailureCode = NodeFailureCode> {
   cause?: Failure
 }
 
+/** Whether a deadline expired. The code can't tell: `dns-error`, for one, may or may not be a timeout. */
+export const isTimeout = ({ timeoutMs }: Failure): boolean => timeoutMs !== undefined
+
 /** The released `status` values of the `report` output, except for `raft-error`. */
 export type HealthStatus =
   | 'advertises'
@@ -134,6 +137,9 @@ export interface Health {
   /** Absent if the node is ready. */
   failure?: Failure
 }
+
+/** Whether elastickv itself answered without the capability, whatever its `status`. */
+export const lacksCapability = ({ failure }: Health): boolean => failure?.capability !== undefined
 
 /** A Raft member, as a node reports it. */
 export interface Member {

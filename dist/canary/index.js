@@ -27730,6 +27730,7 @@ function exitBySignal(signal) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   JJ: () => (/* binding */ lacksCapability),
 /* harmony export */   Jz: () => (/* binding */ HTFIFO),
 /* harmony export */   Ls: () => (/* binding */ USUAL_SQS_PORT),
 /* harmony export */   M0: () => (/* binding */ formatAddress),
@@ -27740,6 +27741,7 @@ function exitBySignal(signal) {
 /* harmony export */   fF: () => (/* binding */ MAX_MEMBER_LIST_BYTES),
 /* harmony export */   i_: () => (/* binding */ isReady),
 /* harmony export */   jI: () => (/* binding */ isBehindReverseProxy),
+/* harmony export */   kL: () => (/* binding */ isTimeout),
 /* harmony export */   nm: () => (/* binding */ MAX_NODES),
 /* harmony export */   u7: () => (/* binding */ OutputError),
 /* harmony export */   uG: () => (/* binding */ hasAnswered),
@@ -27767,6 +27769,8 @@ class InputError extends Error {
 }
 class OutputError extends Error {
 }
+const isTimeout = ({ timeoutMs }) => timeoutMs !== undefined;
+const lacksCapability = ({ failure }) => failure?.capability !== undefined;
 const isReady = ({ health }) => health.status === 'advertises';
 const hasAnswered = (node) => isReady(node) || (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(node.health.failure) === 'not-ready';
 const isDefinite = ({ state }) => state === 'partitioned' || state === 'not-partitioned' || state === 'missing';
@@ -28038,7 +28042,7 @@ function recall(history, result) {
         ...result,
         latestMembers: membership.members.length > 0 ? membership.members : (memberLists.get(url.href) ?? []),
         lastAnswer: candidates.find(({ failure }) => failure) ?? candidates[0],
-        hasRegressed: readyUrls.has(url.href) && health.failure?.capability !== undefined,
+        hasRegressed: readyUrls.has(url.href) && (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .lacksCapability */ .JJ)(health),
     };
 }
 function remember(history, probed, required) {
@@ -28545,7 +28549,7 @@ const createHealthRequest = (node) => ({
 });
 function parseHealth({ response, failure }, capability) {
     if (!response)
-        return failed(failure.timeoutMs ? 'timeout' : 'unreachable', failure);
+        return failed((0,model/* isTimeout */.kL)(failure) ? 'timeout' : 'unreachable', failure);
     if (response.statusCode !== 200)
         return failed('http-error', classifyStatus(response));
     const body = `${response.body}`.trim();
@@ -31015,7 +31019,7 @@ function describeOldNodes(nodes) {
 
 
 
-const lacksCapability = ({ capability, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${capability}`;
+const withoutCapability = ({ capability, isLegacy }) => isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${capability}`;
 const refused = () => 'Connection refused';
 const reset = () => 'Connection closed before a complete response';
 const unresolved = ({ timeout }) => timeout ? `DNS lookup timed out after ${timeout}` : 'Hostname does not resolve';
@@ -31024,9 +31028,9 @@ const viaProxy = ({ error, quote, timeout }) => timeout
     ? `No response through the proxy within ${timeout}`
     : `The request through the proxy failed with ${error}${quote}`;
 const DESCRIPTIONS = {
-    'too-old': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.tooOld, lacksCapability],
-    'too-old-image': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.tooOld, lacksCapability],
-    'missing-capability': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.missingCapability, lacksCapability],
+    'too-old': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.tooOld, withoutCapability],
+    'too-old-image': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.tooOld, withoutCapability],
+    'missing-capability': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.missingCapability, withoutCapability],
     unhealthy: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unhealthy, ({ quote }) => `Reported a status other than \`ok\`${quote}`],
     'down-after-not-ready': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, ({ cause }) => cause],
     refused: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, refused],

@@ -2,6 +2,7 @@ import {
   type Health,
   hasAnswered,
   isReady,
+  lacksCapability,
   type Member,
   type Observation,
   type ProbeResult,
@@ -37,7 +38,7 @@ export function recall(history: History, result: ProbeResult): Observation {
     latestMembers:
       membership.members.length > 0 ? membership.members : (memberLists.get(url.href) ?? []),
     lastAnswer: candidates.find(({ failure }) => failure) ?? candidates[0],
-    hasRegressed: readyUrls.has(url.href) && health.failure?.capability !== undefined,
+    hasRegressed: readyUrls.has(url.href) && lacksCapability(health),
   }
 }
 

@@ -4,6 +4,7 @@ import {
   type Health,
   type HealthStatus,
   HTFIFO,
+  isTimeout,
   MAX_BODY_BYTES,
 } from '../model.ts'
 import { type Exchange, type HttpRequest, parseJsonFields } from './http.ts'
@@ -18,7 +19,7 @@ export const createHealthRequest = (node: ClusterNode): HttpRequest => ({
 
 /** Interprets a health probe. Only a well-formed response that lists the capability is `advertises`. */
 export function parseHealth({ response, failure }: Exchange, capability: string): Health {
-  if (!response) return failed(failure.timeoutMs ? 'timeout' : 'unreachable', failure)
+  if (!response) return failed(isTimeout(failure) ? 'timeout' : 'unreachable', failure)
   if (response.statusCode !== 200) return failed('http-error', classifyStatus(response))
 
   const body = `${response.body}`.trim()

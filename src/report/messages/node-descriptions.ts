@@ -26,7 +26,7 @@ interface MessageParameters {
 
 type Description = [Status, (parameters: MessageParameters) => string]
 
-const lacksCapability = ({ capability, isLegacy }: MessageParameters) =>
+const withoutCapability = ({ capability, isLegacy }: MessageParameters) =>
   isLegacy ? 'Answered `ok` without a capability list' : `Capability list lacks ${capability}`
 const refused = () => 'Connection refused'
 const reset = () => 'Connection closed before a complete response'
@@ -43,9 +43,9 @@ const viaProxy = ({ error, quote, timeout }: MessageParameters) =>
  * remediations have their own table: one record per code was longer, and harder to read.
  */
 const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
-  'too-old': [STATUS.tooOld, lacksCapability],
-  'too-old-image': [STATUS.tooOld, lacksCapability],
-  'missing-capability': [STATUS.missingCapability, lacksCapability],
+  'too-old': [STATUS.tooOld, withoutCapability],
+  'too-old-image': [STATUS.tooOld, withoutCapability],
+  'missing-capability': [STATUS.missingCapability, withoutCapability],
   unhealthy: [STATUS.unhealthy, ({ quote }) => `Reported a status other than \`ok\`${quote}`],
   'down-after-not-ready': [STATUS.down, ({ cause }) => cause],
 
