@@ -2091,14 +2091,14 @@ function findUnlistedNodes(probed, discovery) {
 function checkMembership(probed, mode) {
     const cluster = (0,members/* mergeMembers */.q)(probed);
     const discovery = classifyDiscovery(probed, cluster, mode);
-    const unlisted = findUnlistedNodes(probed, discovery);
-    const required = [...probed.filter(({ isListed }) => isListed), ...unlisted];
+    const listed = probed.filter(({ isListed }) => isListed);
+    const required = [...listed, ...findUnlistedNodes(probed, discovery)];
     const separateNodes = findSeparateNodes(probed, cluster);
     const raftIds = (0,members/* findRaftIds */.z)(cluster.members);
     return {
         cluster,
         discovery,
-        unlisted,
+        required,
         separateNodes,
         clusterFailure: (0,membership_discovery/* checkLimits */.J)(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode),
         raftIdOf: ({ url }) => raftIds.get(url.hostname),
@@ -2113,16 +2113,14 @@ function checkMembership(probed, mode) {
 
 
 function evaluate(probed, mode) {
-    const listed = probed.filter(({ isListed }) => isListed);
     const membership = checkMembership(probed, mode);
-    const required = [...listed, ...membership.unlisted];
-    const diagnose = (0,diagnosis/* createDiagnosis */.s)(required, membership.cluster);
+    const { required, cluster, discovery, clusterFailure, separateNodes } = membership;
+    const diagnose = (0,diagnosis/* createDiagnosis */.s)(required, cluster);
     const nodes = required.map((node) => {
         const healthFailure = node.health.failure && diagnose(node, node.health.failure);
         const failure = outrank(healthFailure, membership.failureOf(node));
         return { ...node, raftId: membership.raftIdOf(node), failure };
     });
-    const { discovery, clusterFailure, separateNodes } = membership;
     return { nodes, discovery, clusterFailure, separateNodes };
 }
 const outrank = (health, membership) => health && membership ? { ...membership, cause: health } : (membership ?? health);

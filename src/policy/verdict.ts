@@ -14,19 +14,16 @@ import { checkMembership } from './membership/check.ts'
 /** Works out which nodes are required, and what is wrong with each of them or with the cluster. */
 export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {
   // Every listed node is required. If a Raft port answers, so are the members that it reports.
-  const listed = probed.filter(({ isListed }) => isListed)
   const membership = checkMembership(probed, mode)
-  const required = [...listed, ...membership.unlisted]
+  const { required, cluster, discovery, clusterFailure, separateNodes } = membership
 
-  const diagnose = createDiagnosis(required, membership.cluster)
+  const diagnose = createDiagnosis(required, cluster)
   const nodes = required.map((node) => {
     // A node has a health failure unless it is ready. The diagnosis only makes it more specific.
     const healthFailure = node.health.failure && diagnose(node, node.health.failure)
     const failure = outrank(healthFailure, membership.failureOf(node))
     return { ...node, raftId: membership.raftIdOf(node), failure }
   })
-
-  const { discovery, clusterFailure, separateNodes } = membership
   return { nodes, discovery, clusterFailure, separateNodes }
 }
 

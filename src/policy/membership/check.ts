@@ -14,8 +14,8 @@ import { findUnlistedNodes } from './unlisted-nodes.ts'
 /** What the Raft ports add to a poll: more required nodes and more failures, never fewer. */
 export interface MembershipCheck extends Omit<Evaluation, 'nodes'> {
   cluster: ClusterMembers
-  /** The discovered nodes that must be ready too. */
-  unlisted: Observation[]
+  /** The nodes that must be ready: all that are listed, then the discovered members. */
+  required: Observation[]
   raftIdOf(node: Observation): string | undefined
   /** Why a node's own member list fails the gate, if it does. */
   failureOf: AgreementCheck
@@ -25,14 +25,14 @@ export interface MembershipCheck extends Omit<Evaluation, 'nodes'> {
 export function checkMembership(probed: Observation[], mode: RaftMode): MembershipCheck {
   const cluster = mergeMembers(probed)
   const discovery = classifyDiscovery(probed, cluster, mode)
-  const unlisted = findUnlistedNodes(probed, discovery)
-  const required = [...probed.filter(({ isListed }) => isListed), ...unlisted]
+  const listed = probed.filter(({ isListed }) => isListed)
+  const required = [...listed, ...findUnlistedNodes(probed, discovery)]
   const separateNodes = findSeparateNodes(probed, cluster)
   const raftIds = findRaftIds(cluster.members)
   return {
     cluster,
     discovery,
-    unlisted,
+    required,
     separateNodes,
     clusterFailure:
       checkLimits(probed, required, cluster) ?? checkCoverage(required, cluster, discovery, mode),
