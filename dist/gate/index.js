@@ -1619,33 +1619,25 @@ const toGateResult = (report, inputs, verdict) => ({
 /* harmony export */   o: () => (/* binding */ isCutOff),
 /* harmony export */   s: () => (/* binding */ createDiagnosis)
 /* harmony export */ });
-/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(182);
-/* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2266);
-/* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(5446);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
+/* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
 
 
-
-
-const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout']);
+const NO_RESPONSE = ['refused', 'reset', 'connect-failed', 'response-timeout'];
 function createDiagnosis(required, cluster) {
     const { members, hosts } = cluster;
-    const nodeCount = (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .findDistinct */ .cG)(required).length;
+    const nodeCount = (0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .findDistinct */ .cG)(required).length;
     const isStandalone = nodeCount === 1 && members.length < 2;
     const haveAllRefused = nodeCount > 1 && required.every(({ health }) => health.failure?.code === 'refused');
-    const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has((0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(node)));
-    const workingProxies = new Set(required
-        .filter(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .hasAnswered */ .uG)
-        .map(({ proxy }) => proxy)
-        .filter(Boolean));
+    const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has((0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .hostOf */ .w4)(node)));
     const isNotAMember = (node) => isAnyPeerAMember &&
         node.resolvedAddress !== undefined &&
-        !(0,_model_js__WEBPACK_IMPORTED_MODULE_1__/* .isBehindReverseProxy */ .jI)(node) &&
+        !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) &&
         !hosts.has(node.resolvedAddress);
-    const refine = (node, failure) => {
+    return (node, failure) => {
         const { code } = failure;
-        const isTunnel = node.name !== '' && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .isLoopback */ .U9)(node);
-        if (code === 'too-old' && isStandalone && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .isLoopback */ .U9)(node))
+        const isTunnel = node.name !== '' && (0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .isLoopback */ .U9)(node);
+        if (code === 'too-old' && isStandalone && (0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .isLoopback */ .U9)(node))
             return { ...failure, code: 'too-old-image' };
         if (code === 'dns-error' && !node.isListed)
             return { ...failure, code: 'member-dns-error' };
@@ -1655,18 +1647,11 @@ function createDiagnosis(required, cluster) {
             return { code: 'tunnel-refused' };
         if (code === 'reset' && isTunnel)
             return { code: 'tunnel-reset' };
-        if (code === 'unexpected-status' && failure.statusCode === 404 && (0,_identity_js__WEBPACK_IMPORTED_MODULE_3__/* .mayBeRouted */ .MP)(node))
+        if (code === 'unexpected-status' && failure.statusCode === 404 && (0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .mayBeRouted */ .MP)(node))
             return { ...failure, code: 'route-missing' };
-        if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
-            return { ...failure, code: 'down-behind-proxy' };
-        if (NO_RESPONSE.has(code) && isNotAMember(node))
+        if (NO_RESPONSE.includes(code) && isNotAMember(node))
             return { code: 'not-a-member', members, cause: failure };
         return haveAllRefused ? { code: 'all-refused' } : failure;
-    };
-    return (node, failure) => {
-        const refined = refine(node, failure);
-        const wasNotReady = (0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .reportsNotReady */ .IT)(node) && (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(refined) === 'outage';
-        return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined;
     };
 }
 const isCutOff = ({ nodes }) => nodes.length > 0 &&
@@ -1954,10 +1939,12 @@ __nccwpck_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/failure-kinds.ts
 var failure_kinds = __nccwpck_require__(9139);
-// EXTERNAL MODULE: ./src/policy/diagnosis.ts
-var diagnosis = __nccwpck_require__(1307);
 // EXTERNAL MODULE: ./src/model.ts
 var model = __nccwpck_require__(182);
+// EXTERNAL MODULE: ./src/policy/diagnosis.ts
+var diagnosis = __nccwpck_require__(1307);
+// EXTERNAL MODULE: ./src/policy/history.ts
+var policy_history = __nccwpck_require__(2266);
 // EXTERNAL MODULE: ./src/policy/identity.ts
 var identity = __nccwpck_require__(5446);
 ;// CONCATENATED MODULE: ./src/policy/membership/agreement.ts
@@ -2041,8 +2028,6 @@ function findUnmatchedMembers(nodes, { members, hostsById }) {
 
 // EXTERNAL MODULE: ./src/policy/membership/discovery.ts
 var membership_discovery = __nccwpck_require__(3385);
-// EXTERNAL MODULE: ./src/policy/history.ts
-var policy_history = __nccwpck_require__(2266);
 ;// CONCATENATED MODULE: ./src/policy/membership/discovery-status.ts
 
 
@@ -2112,16 +2097,25 @@ function checkMembership(probed, mode) {
 
 
 
+
+
 function evaluate(probed, mode) {
     const membership = checkMembership(probed, mode);
     const { required, cluster, discovery, clusterFailure, separateNodes } = membership;
     const diagnose = (0,diagnosis/* createDiagnosis */.s)(required, cluster);
     const nodes = required.map((node) => {
-        const healthFailure = node.health.failure && diagnose(node, node.health.failure);
+        const healthFailure = node.health.failure && reclassify(node, diagnose(node, node.health.failure), required);
         const failure = outrank(healthFailure, membership.failureOf(node));
         return { ...node, raftId: membership.raftIdOf(node), failure };
     });
     return { nodes, discovery, clusterFailure, separateNodes };
+}
+function reclassify(node, failure, required) {
+    const isDownBehindProxy = failure.code === 'proxy-upstream-error' &&
+        required.some((other) => (0,model/* hasAnswered */.uG)(other) && other.proxy && other.proxy === node.proxy);
+    const cause = isDownBehindProxy ? { ...failure, code: 'down-behind-proxy' } : failure;
+    const wasNotReady = (0,failure_kinds/* kindOf */.I)(cause) === 'outage' && (0,policy_history/* reportsNotReady */.IT)(node);
+    return wasNotReady ? { code: 'down-after-not-ready', cause } : cause;
 }
 const outrank = (health, membership) => health && membership ? { ...membership, cause: health } : (membership ?? health);
 function decide(evaluation, queues = []) {

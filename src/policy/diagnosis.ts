@@ -1,18 +1,14 @@
-import { kindOf } from '../failure-kinds.ts'
-import {
-  type Evaluation,
-  type Failure,
-  hasAnswered,
-  isBehindReverseProxy,
-  type Observation,
-} from '../model.ts'
-import { reportsNotReady } from './history.ts'
+import type { NodeFailureCode } from '../failure-kinds.ts'
+import { type Evaluation, type Failure, isBehindReverseProxy, type Observation } from '../model.ts'
 import { findDistinct, hostOf, isLoopback, mayBeRouted } from './identity.ts'
 import type { ClusterMembers } from './membership/members.ts'
 
-const NO_RESPONSE = new Set(['refused', 'reset', 'connect-failed', 'response-timeout'])
+const NO_RESPONSE: NodeFailureCode[] = ['refused', 'reset', 'connect-failed', 'response-timeout']
 
-/** Returns a function that makes a health failure more specific, given the rest of the cluster. */
+/**
+ * Returns a function that picks a more specific code for a health failure, given the rest of the
+ * cluster. The new code is of the same kind, so it changes the advice but never the verdict.
+ */
 export function createDiagnosis(
   required: Observation[],
   cluster: ClusterMembers,
@@ -23,12 +19,6 @@ export function createDiagnosis(
   const haveAllRefused =
     nodeCount > 1 && required.every(({ health }) => health.failure?.code === 'refused')
   const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has(hostOf(node)))
-  const workingProxies = new Set(
-    required
-      .filter(hasAnswered)
-      .map(({ proxy }) => proxy)
-      .filter(Boolean),
-  )
 
   // A reverse proxy or an unresolved name could still lead to a member.
   const isNotAMember = (node: Observation) =>
@@ -37,7 +27,7 @@ export function createDiagnosis(
     !isBehindReverseProxy(node) &&
     !hosts.has(node.resolvedAddress)
 
-  const refine = (node: Observation, failure: Failure): Failure => {
+  return (node, failure) => {
     const { code } = failure
     // A labeled loopback address, as in `kv03=127.0.0.1:9003`, suggests an SSH tunnel.
     const isTunnel = node.name !== '' && isLoopback(node)
@@ -50,18 +40,9 @@ export function createDiagnosis(
     if (code === 'reset' && isTunnel) return { code: 'tunnel-reset' }
     if (code === 'unexpected-status' && failure.statusCode === 404 && mayBeRouted(node))
       return { ...failure, code: 'route-missing' }
-    if (code === 'proxy-upstream-error' && workingProxies.has(node.proxy))
-      return { ...failure, code: 'down-behind-proxy' }
-    if (NO_RESPONSE.has(code) && isNotAMember(node))
+    if (NO_RESPONSE.includes(code) && isNotAMember(node))
       return { code: 'not-a-member', members, cause: failure }
     return haveAllRefused ? { code: 'all-refused' } : failure
-  }
-
-  return (node, failure) => {
-    const refined = refine(node, failure)
-    // A node that was too old a moment ago may restart with the same binary.
-    const wasNotReady = reportsNotReady(node) && kindOf(refined) === 'outage'
-    return wasNotReady ? { code: 'down-after-not-ready', cause: refined } : refined
   }
 }
 

@@ -1,14 +1,16 @@
 import { type FailureKind, kindOf } from '../failure-kinds.ts'
-import type {
-  Evaluation,
-  Failure,
-  LookupResult,
-  Observation,
-  PartitionedResult,
-  RaftMode,
-  Verdict,
+import {
+  type Evaluation,
+  type Failure,
+  hasAnswered,
+  type LookupResult,
+  type Observation,
+  type PartitionedResult,
+  type RaftMode,
+  type Verdict,
 } from '../model.ts'
 import { createDiagnosis } from './diagnosis.ts'
+import { reportsNotReady } from './history.ts'
 import { checkMembership } from './membership/check.ts'
 
 /** Works out which nodes are required, and what is wrong with each of them or with the cluster. */
@@ -19,12 +21,26 @@ export function evaluate(probed: Observation[], mode: RaftMode): Evaluation {
 
   const diagnose = createDiagnosis(required, cluster)
   const nodes = required.map((node) => {
-    // A node has a health failure unless it is ready. The diagnosis only makes it more specific.
-    const healthFailure = node.health.failure && diagnose(node, node.health.failure)
+    // A node has a health failure unless it is ready. `diagnose` only chooses its wording.
+    const healthFailure =
+      node.health.failure && reclassify(node, diagnose(node, node.health.failure), required)
     const failure = outrank(healthFailure, membership.failureOf(node))
     return { ...node, raftId: membership.raftIdOf(node), failure }
   })
   return { nodes, discovery, clusterFailure, separateNodes }
+}
+
+/** Applies the two rules that change whether a failure is an outage, and so can change the verdict. */
+function reclassify(node: Observation, failure: Failure, required: Observation[]): Failure {
+  // An error from the runner's proxy is an outage only if other nodes answer through that proxy.
+  const isDownBehindProxy =
+    failure.code === 'proxy-upstream-error' &&
+    required.some((other) => hasAnswered(other) && other.proxy && other.proxy === node.proxy)
+  const cause: Failure = isDownBehindProxy ? { ...failure, code: 'down-behind-proxy' } : failure
+
+  // A node that reported not ready before it went down may come back with the same binary.
+  const wasNotReady = kindOf(cause) === 'outage' && reportsNotReady(node)
+  return wasNotReady ? { code: 'down-after-not-ready', cause } : cause
 }
 
 /** A membership failure takes priority, so that `queues` can't excuse a cluster that has split. */
