@@ -27025,7 +27025,7 @@ const STEP_REMEDIATIONS = {
     'leader-not-mapped': (context) => `This node can't forward SQS calls to the leader, so your own clients may fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or has no entry for the leader. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
     'peer-not-ready': (context) => `A node in elastickv's \`--raftSqsMap\` flag is unreachable or too old, or was removed from the cluster but not from that flag. To find its address, search the logs of all nodes for \`htfifo capability gate rejected\`. ${queueCreationRunbook(context)}`,
     'queue-not-mapped': (context) => `Check whether \`--sqsFifoPartitionMap\` has an entry for ${(0,markdown/* codeSpan */.SS)(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
-    'too-old': (context) => `The leader is too old, even though it advertises the capability. ${(0,message_loss/* adviseUpgrade */.p)(context)}`,
+    'too-old': (context) => `The leader is too old, even though it advertises the capability. ${(0,message_loss/* adviseOnOldNode */.j)(context, true)}`,
     unauthorized: ({ inputs }) => inputs.credentials
         ? `elastickv rejected the credentials. Compare \`access-key-id\` and \`secret-access-key\` with its \`--sqsCredentialsFile\`. ${lookup_remediations/* PRESERVE_HEADERS */.Qf}`
         : 'Credentials are required. Store a key from the `--sqsCredentialsFile` of the nodes in two secrets, and pass them as `access-key-id` and `secret-access-key`.',
@@ -27190,9 +27190,9 @@ const toFailure = (error) => error instanceof _model_js__WEBPACK_IMPORTED_MODULE
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   B: () => (/* binding */ FAILURE_KINDS),
 /* harmony export */   I: () => (/* binding */ kindOf)
 /* harmony export */ });
+/* unused harmony export FAILURE_KINDS */
 const NODE_FAILURE_KINDS = {
     'too-old': 'not-ready',
     'too-old-image': 'not-ready',
@@ -28180,9 +28180,9 @@ function addTo(sets, key, value) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   C_: () => (/* binding */ mayHaveSplit),
 /* harmony export */   Ou: () => (/* binding */ findQueuesAtRisk),
-/* harmony export */   Ub: () => (/* binding */ findOldNodes)
+/* harmony export */   Ub: () => (/* binding */ findOldNodes),
+/* harmony export */   XN: () => (/* binding */ needsOnlyUpgrades)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 
@@ -28192,8 +28192,10 @@ const findOldNodes = ({ outcome, nodes }) => outcome === 'failed'
 const findQueuesAtRisk = (verdict) => findOldNodes(verdict).length > 0
     ? verdict.queues.filter(({ state }) => state === 'partitioned')
     : [];
-const mayHaveSplit = ({ nodes, separateNodes }) => separateNodes !== undefined ||
-    nodes.some(({ failure }) => failure?.code === 'membership-mismatch');
+const FIXED_BY_UPGRADE = ['too-old', 'too-old-image', 'missing-capability'];
+const needsOnlyUpgrades = ({ nodes, clusterFailure, separateNodes }) => !clusterFailure &&
+    !separateNodes &&
+    nodes.every(({ failure, hasRegressed }) => !hasRegressed && (!failure || FIXED_BY_UPGRADE.includes(failure.code)));
 
 
 /***/ }),
@@ -30525,8 +30527,6 @@ __nccwpck_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/policy/diagnosis.ts
 var diagnosis = __nccwpck_require__(1307);
-// EXTERNAL MODULE: ./src/policy/message-loss.ts
-var message_loss = __nccwpck_require__(4273);
 // EXTERNAL MODULE: ./src/report/advice-order.ts
 var advice_order = __nccwpck_require__(4269);
 // EXTERNAL MODULE: ./src/report/group-by.ts
@@ -30534,7 +30534,7 @@ var group_by = __nccwpck_require__(3767);
 // EXTERNAL MODULE: ./src/report/messages/cluster-failures.ts
 var cluster_failures = __nccwpck_require__(4029);
 // EXTERNAL MODULE: ./src/report/messages/message-loss.ts
-var messages_message_loss = __nccwpck_require__(1382);
+var message_loss = __nccwpck_require__(1382);
 // EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
 var node_descriptions = __nccwpck_require__(9879);
 // EXTERNAL MODULE: ./src/report/messages/node-remediations.ts
@@ -30586,26 +30586,20 @@ var english = __nccwpck_require__(2888);
 
 
 
-
 function advise(verdict, context) {
-    const failing = (0,diagnosis/* isCutOff */.o)(verdict) ? [] : (0,advice_order/* sortFailing */.j)(verdict.nodes);
-    const first = [
-        ...((0,diagnosis/* isCutOff */.o)(verdict) ? [(0,cluster_failures/* adviseOnCutOff */.PR)(verdict.nodes, context)] : []),
-        ...explainRegression(verdict, context),
-        ...adviseOnNodes(failing.filter(advice_order/* precedesUpgrades */.T), verdict, context),
-    ];
-    const later = adviseOnNodes(failing.filter((node) => !(0,advice_order/* precedesUpgrades */.T)(node)), verdict, context);
-    const messageLoss = (0,messages_message_loss/* warnAboutMessageLoss */.O)(verdict, context);
-    const isUrgent = (0,message_loss/* findQueuesAtRisk */.Ou)(verdict).length > 0;
     return [
-        ...(isUrgent ? [...messageLoss, ...first] : [...first, ...messageLoss]),
-        ...later,
+        ...(0,message_loss/* warnAboutMessageLoss */.O)(verdict, context),
+        ...explainRegression(verdict, context),
+        ...adviseOnNodes(verdict, context),
         ...adviseOnCluster(verdict, context),
         ...(0,queue_states/* explainQueues */.ai)(verdict, context),
         ...suggestWait(verdict, context),
     ];
 }
-function adviseOnNodes(failing, verdict, context) {
+function adviseOnNodes(verdict, context) {
+    if ((0,diagnosis/* isCutOff */.o)(verdict))
+        return [(0,cluster_failures/* adviseOnCutOff */.PR)(verdict.nodes, context)];
+    const failing = (0,advice_order/* sortFailing */.j)(verdict.nodes);
     const byStep = (0,group_by/* groupBy */.$)(failing, ({ failure }) => failure && node_remediations/* REMEDIATIONS */.bs[failure.code]);
     return [...byStep].flatMap(([remediation, nodes]) => {
         if (!remediation)
@@ -30641,27 +30635,13 @@ function adviseOnCluster({ clusterFailure }, context) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   T: () => (/* binding */ precedesUpgrades),
 /* harmony export */   j: () => (/* binding */ sortFailing)
 /* harmony export */ });
-/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9139);
+/* harmony import */ var _messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(7462);
 
-const codesOf = (kind) => Object.entries(_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .FAILURE_KINDS */ .B).flatMap(([code, other]) => (other === kind ? code : []));
-const ORDER = [
-    'membership-mismatch',
-    'unhealthy',
-    'down-after-not-ready',
-    'not-a-member',
-    ...codesOf('outage'),
-    'too-old',
-    'too-old-image',
-    ...codesOf('configuration'),
-    'missing-capability',
-    'raft-unavailable',
-];
+const ORDER = Object.keys(_messages_node_remediations_js__WEBPACK_IMPORTED_MODULE_0__/* .REMEDIATIONS */ .bs);
 const rankOf = ({ failure }) => ORDER.indexOf(failure?.code ?? '');
 const sortFailing = (nodes) => nodes.filter(({ failure }) => failure).toSorted((a, b) => rankOf(a) - rankOf(b));
-const precedesUpgrades = (node) => rankOf(node) < ORDER.indexOf('too-old');
 
 
 /***/ }),
@@ -30927,7 +30907,7 @@ function describeMembership(evaluation) {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   O: () => (/* binding */ warnAboutMessageLoss),
-/* harmony export */   p: () => (/* binding */ adviseUpgrade)
+/* harmony export */   j: () => (/* binding */ adviseOnOldNode)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 /* harmony import */ var _policy_identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
@@ -30959,14 +30939,12 @@ function chooseStep(verdict, nodes, context) {
     const atRisk = (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_2__/* .findQueuesAtRisk */ .Ou)(verdict);
     if (atRisk.length > 0)
         return `${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameQueues */ .OV)(atRisk)} ${atRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${link}`;
-    if ((0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_2__/* .mayHaveSplit */ .C_)(verdict))
-        return `If the cluster has partitioned queues, ${MESSAGES_AT_RISK} ${link}`;
     if (nodes.every(({ failure }) => failure?.code === 'too-old-image'))
         return `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${link}`;
-    return adviseUpgrade(context);
+    return adviseOnOldNode(context, (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_2__/* .needsOnlyUpgrades */ .XN)(verdict));
 }
-const adviseUpgrade = (context) => `First check whether the cluster has partitioned queues. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_3__/* .runbook */ .l7)(context, 'a-node-is-too-old')}
-- **None:** upgrade one node at a time, only while all others are up.
+const adviseOnOldNode = (context, mayUpgrade) => `First check whether the cluster has partitioned queues. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_3__/* .runbook */ .l7)(context, 'a-node-is-too-old')}
+- **None:** ${mayUpgrade ? 'upgrade one node at a time, only while all others are up' : "don't upgrade until the other problems are resolved"}.
 - **Any, or unsure:** ${MESSAGES_AT_RISK}`;
 const PREDICATES = {
     ready: { one: 'lacks `htfifo`', many: 'lack `htfifo`' },
@@ -31159,6 +31137,8 @@ const bypassProxy = (context, nodes) => {
     return `To bypass ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}'s proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`;
 };
 const REMEDIATIONS = {
+    'too-old': undefined,
+    'too-old-image': undefined,
     'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
     'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. Don't rerun while it is down, because a new run would not remember that. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
@@ -31174,8 +31154,6 @@ const REMEDIATIONS = {
     'connect-failed': (context) => `Check whether the host is up. If it is, look for a firewall between it and ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}. ${downRunbook(context)}`,
     'server-error': (context) => `elastickv always answers this probe with HTTP 200, so the error probably comes from a reverse proxy or load balancer. Check whether elastickv is running, then read its log and the proxy's. ${downRunbook(context)}`,
     'down-behind-proxy': (context) => `${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_6__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context)}`,
-    'too-old': undefined,
-    'too-old-image': undefined,
     'connect-blocked': (context) => `Check the outbound firewall rules and the routes of ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`,
     'multiple-addresses': (context) => `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes.`,
     'dns-error': (context) => `Check the spelling in ${peers(context)}. If it is correct, connect ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
@@ -31196,7 +31174,7 @@ const REMEDIATIONS = {
     'request-failed': (context) => `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
     'missing-capability': (context, _nodes, verdict) => {
         const checkSpelling = `Check the spelling of ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'capability')}.`;
-        return (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findOldNodes */ .Ub)(verdict).length > 0 || (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .mayHaveSplit */ .C_)(verdict)
+        return (0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .findOldNodes */ .Ub)(verdict).length > 0 || !(0,_policy_message_loss_js__WEBPACK_IMPORTED_MODULE_1__/* .needsOnlyUpgrades */ .XN)(verdict)
             ? `${checkSpelling} Don't upgrade for it until the other problems are resolved.`
             : `${checkSpelling} If it is correct, upgrade one node at a time, and only while all other nodes are up. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'restart-or-upgrade-nodes')}`;
     },

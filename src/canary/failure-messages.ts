@@ -1,6 +1,6 @@
 import type { Context } from '../model.ts'
 import { checkClocks, PRESERVE_HEADERS } from '../report/messages/lookup-remediations.ts'
-import { adviseUpgrade } from '../report/messages/message-loss.ts'
+import { adviseOnOldNode } from '../report/messages/message-loss.ts'
 import { suggestTimeout } from '../report/messages/node-remediations.ts'
 import { runbook } from '../report/text/inputs-and-links.ts'
 import { codeSpan } from '../report/text/markdown.ts'
@@ -53,7 +53,7 @@ export const STEP_REMEDIATIONS: Record<StepFailureCode, (context: CanaryContext)
   'queue-not-mapped': (context) =>
     `Check whether \`--sqsFifoPartitionMap\` has an entry for ${codeSpan(context.inputs.queue)} on every node. If it does, set \`partitions\` (currently ${context.inputs.partitions}) to that entry's partition count. If not, add one as the runbook shows. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
   'too-old': (context) =>
-    `The leader is too old, even though it advertises the capability. ${adviseUpgrade(context)}`,
+    `The leader is too old, even though it advertises the capability. ${adviseOnOldNode(context, true)}`,
   unauthorized: ({ inputs }) =>
     inputs.credentials
       ? `elastickv rejected the credentials. Compare \`access-key-id\` and \`secret-access-key\` with its \`--sqsCredentialsFile\`. ${PRESERVE_HEADERS}`

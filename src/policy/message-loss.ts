@@ -1,8 +1,7 @@
+import type { NodeFailureCode } from '../failure-kinds.ts'
 import { HTFIFO, type LookupResult, type RequiredNode, type Verdict } from '../model.ts'
 
-// These rules rest on what a node answered, never on the failure code that it ended up with.
-
-/** Returns the nodes of a failed run that lack `htfifo`, or did when they last answered. */
+/** Returns a failed run's nodes that lacked `htfifo` when they last answered, whatever else is wrong. */
 export const findOldNodes = ({ outcome, nodes }: Verdict): RequiredNode[] =>
   outcome === 'failed'
     ? nodes.filter(({ lastAnswer }) => lastAnswer && !lastAnswer.capabilities.includes(HTFIFO))
@@ -14,7 +13,16 @@ export const findQueuesAtRisk = (verdict: Verdict): LookupResult[] =>
     ? verdict.queues.filter(({ state }) => state === 'partitioned')
     : []
 
-/** Whether restarting a node could lose the messages that only its side of a split cluster holds. */
-export const mayHaveSplit = ({ nodes, separateNodes }: Verdict): boolean =>
-  separateNodes !== undefined ||
-  nodes.some(({ failure }) => failure?.code === 'membership-mismatch')
+const FIXED_BY_UPGRADE: NodeFailureCode[] = ['too-old', 'too-old-image', 'missing-capability']
+
+/**
+ * Whether old versions are all that is wrong. Otherwise, restarting a node could cost the quorum,
+ * lose what only one side of a split cluster holds, or hit the wrong node behind a load balancer.
+ */
+export const needsOnlyUpgrades = ({ nodes, clusterFailure, separateNodes }: Verdict): boolean =>
+  !clusterFailure &&
+  !separateNodes &&
+  nodes.every(
+    ({ failure, hasRegressed }) =>
+      !hasRegressed && (!failure || FIXED_BY_UPGRADE.includes(failure.code)),
+  )

@@ -1,7 +1,6 @@
 import type { Context, RequiredNode, Verdict } from '../model.ts'
 import { isCutOff } from '../policy/diagnosis.ts'
-import { findQueuesAtRisk } from '../policy/message-loss.ts'
-import { precedesUpgrades, sortFailing } from './advice-order.ts'
+import { sortFailing } from './advice-order.ts'
 import { groupBy } from './group-by.ts'
 import {
   adviseOnCutOff,
@@ -18,23 +17,10 @@ import { nameNodes } from './text/names.ts'
 
 /** Says what to do, in order. Each item names the nodes, their state, and one safe first step. */
 export function advise(verdict: Verdict, context: Context): string[] {
-  const failing = isCutOff(verdict) ? [] : sortFailing(verdict.nodes)
-  const first = [
-    ...(isCutOff(verdict) ? [adviseOnCutOff(verdict.nodes, context)] : []),
-    ...explainRegression(verdict, context),
-    ...adviseOnNodes(failing.filter(precedesUpgrades), verdict, context),
-  ]
-  const later = adviseOnNodes(
-    failing.filter((node) => !precedesUpgrades(node)),
-    verdict,
-    context,
-  )
-  const messageLoss = warnAboutMessageLoss(verdict, context)
-  // The warning may advise an upgrade, and then has to wait its turn. With a queue at risk, it doesn't.
-  const isUrgent = findQueuesAtRisk(verdict).length > 0
   return [
-    ...(isUrgent ? [...messageLoss, ...first] : [...first, ...messageLoss]),
-    ...later,
+    ...warnAboutMessageLoss(verdict, context),
+    ...explainRegression(verdict, context),
+    ...adviseOnNodes(verdict, context),
     ...adviseOnCluster(verdict, context),
     ...explainQueues(verdict, context),
     ...suggestWait(verdict, context),
@@ -42,7 +28,9 @@ export function advise(verdict: Verdict, context: Context): string[] {
 }
 
 /** Nodes that need the same step share an item. */
-function adviseOnNodes(failing: RequiredNode[], verdict: Verdict, context: Context): string[] {
+function adviseOnNodes(verdict: Verdict, context: Context): string[] {
+  if (isCutOff(verdict)) return [adviseOnCutOff(verdict.nodes, context)]
+  const failing = sortFailing(verdict.nodes)
   const byStep = groupBy(failing, ({ failure }) => failure && REMEDIATIONS[failure.code])
   return [...byStep].flatMap(([remediation, nodes]) => {
     if (!remediation) return []

@@ -48,7 +48,7 @@ test('the summary of each kind of result matches its snapshot', async () => {
 test('with 50 nodes, the failures and the advice are in the first 20 lines', () => {
   const lines = summaryOf(many(50, (n) => (n === 50 ? DOWN : n > 20 ? OLD : {}))).split('\n')
   expect(lines.slice(0, 20).join('\n')).toMatch(
-    /^\| `kv50:9324` \| ❌ Down.*^1\. .*kv50.*^2\. .*too old/ms,
+    /^\| `kv21:9324` \| ❌ Too old.*^1\. .*too old.*^2\. .*kv50/ms,
   )
 })
 

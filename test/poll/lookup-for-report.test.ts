@@ -90,7 +90,7 @@ test.each([
   ['both ready nodes report', {}],
   ['only the second reports', { n1: ORDINARY }],
   ['only the first reports', { n2: ORDINARY }],
-])('if %s a partitioned queue, the advice on an old node is urgent', async (_, responses) => {
+])('if %s a partitioned queue, the advice names it first', async (_, responses) => {
   const { outcome, advice } = await check(['ready', 'ready', 'old', 'down'], responses)
   expect([outcome, ...advice]).toEqual([
     'failed',

@@ -71,8 +71,8 @@ test('the wait ends when an address goes from ready to too old', async () => {
   const verdict = await poll({ ...cluster.inputs, peers: PEERS, wait: '10m' }, { onRetry })
   expect([verdict.outcome, ...advise(verdict, contextOf())]).toEqual([
     'failed',
-    expect.stringMatching(/127\.0\.0\.2.*stopped waiting.*rolled back.*load balancer.*own address/),
     expect.stringContaining('is too old'),
+    expect.stringMatching(/127\.0\.0\.2.*stopped waiting.*rolled back.*load balancer.*own address/),
   ])
 })
 

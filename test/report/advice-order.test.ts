@@ -5,17 +5,17 @@ import { REMEDIATIONS } from '../../src/report/messages/node-remediations.ts'
 
 const CODES = Object.keys(REMEDIATIONS)
 const codesOf = (kind) => CODES.filter((code) => FAILURE_KINDS[code] === kind)
-const UPGRADES = ['too-old', 'too-old-image', 'missing-capability']
+const OLD = ['too-old', 'too-old-image']
 
 test.each([
-  ['"restart nothing" comes before everything else', ['membership-mismatch'], CODES],
+  ['old nodes come first', OLD, CODES.filter((code) => !OLD.includes(code))],
   [
-    'nodes are brought back before any is upgraded',
+    '"restart nothing" comes before any outage',
+    ['membership-mismatch'],
     ['unhealthy', 'down-after-not-ready', ...codesOf('outage')],
-    UPGRADES,
   ],
   ['"don\'t start it" comes before other outages', ['not-a-member'], codesOf('outage')],
-  ['message loss comes before configuration', ['too-old'], codesOf('configuration')],
+  ['outages come before configuration', codesOf('outage'), codesOf('configuration')],
 ])('%s', (_, earlierCodes, laterCodes) => {
   for (const earlier of earlierCodes)
     for (const later of laterCodes) {

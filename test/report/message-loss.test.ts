@@ -8,6 +8,8 @@ import {
   listed,
   membersAt,
   OLD,
+  reporting,
+  UNHEALTHY,
   verdictAfter,
 } from '../builders/nodes.ts'
 
@@ -30,10 +32,11 @@ test.each([
   ['is also unhealthy', [three(failing('unhealthy', 'unhealthy'))], 'is too old'],
   ['is beside a node that lacks another capability', [three(OLD, LACKS_NEXT)], 'is too old'],
   ['has the other capability', [three(ONLY_NEXT, LACKS_NEXT)], 'lacks `htfifo`'],
-])('a failed run warns about a node without htfifo that %s', (_, polls, state) => {
-  expect(adviceAfter(polls).filter((item) => WARNING.test(item))).toEqual([
-    expect.stringContaining(`**\`kv2:9324\` ${state}`),
-  ])
+])('a failed run first warns about a node without htfifo that %s', (_, polls, state) => {
+  const [first, ...others] = adviceAfter(polls)
+  expect(first).toContain(`**\`kv2:9324\` ${state}`)
+  expect(first).toMatch(WARNING)
+  expect(others.join()).not.toMatch(WARNING)
 
   const advice = adviceAfter(polls, AT_RISK)
   expect(advice[0]).toMatch(/kv2.*orders\.fifo.*lost now/)
@@ -41,18 +44,27 @@ test.each([
 })
 
 test.each([
-  ['an old node', REBUILT],
+  ['offered', 'the other nodes are ready', [three(OLD)]],
+  ['offered', 'another node is too old for `capability`', [three(OLD, LACKS_NEXT)]],
+  ['offered', 'a node lacks only another capability', [three(LACKS_NEXT)]],
+  ['withheld', 'a node lacks another capability, and one is down', [three(LACKS_NEXT, DOWN)]],
+  ['withheld', 'another node is down', [three(OLD, DOWN)]],
+  ['withheld', 'another node is unhealthy', [three(OLD, UNHEALTHY)]],
+  ['withheld', 'a name does not resolve', [three(OLD, failing('unreachable', 'dns-error'))]],
+  ['withheld', 'the old node is down', [three(OLD), three(DOWN)]],
+  ['withheld', 'the address may be a load balancer', [three({}, OLD), three(OLD, OLD)]],
+  ['withheld', 'a member was not probed', [reporting(['kv1', 'kv1', 'kv2', 'kv3'], three(OLD))]],
+  ['withheld', 'the cluster may have split', [REBUILT]],
   [
-    'a node that lacks another capability',
-    [
-      ...REBUILT.with(1, { ...REBUILT[1], health: listed('kv2').health }),
-      listed('kv3', LACKS_NEXT),
-    ],
+    'withheld',
+    'there are separate clusters',
+    [REBUILT.with(0, listed('kv1', { members: membersAt('kv1') }))],
   ],
-])('no item advises upgrading %s while the cluster may have split', (_, nodes) => {
-  const advice = adviceAfter([nodes]).join()
-  expect(advice).toMatch(/may have split.*don't upgrade/is)
-  expect(advice).not.toMatch(/(?<!don't )upgrad(?!e can make the loss)/i)
+])('the upgrade is %s if %s', (result, _, polls) => {
+  const offer = /(?<!don't )upgrad(?!e can make the loss)/i
+  const advice = adviceAfter(polls).join()
+  expect(offer.test(advice), advice).toBe(result === 'offered')
+  if (result === 'withheld') expect(advice).toMatch(/don't upgrade.* until the other problems/i)
 })
 
 test.each([

@@ -115,11 +115,11 @@ test('every message matches its snapshot', async () => {
   await expect(page).toMatchFileSnapshot('../snapshots/messages.md')
 })
 
-test('nodes with the same failure share an item, and outages come before upgrades', () => {
+test('nodes with the same failure share an item, and old nodes come first', () => {
   const nodes = [listed('kv1', OLD), listed('kv2', DOWN), listed('kv3'), listed('kv4', DOWN)]
   expect(advise(verdictOf(nodes), contextOf()).map((item) => item.match(/kv\d/g))).toEqual([
-    ['kv2', 'kv4'],
     ['kv1'],
+    ['kv2', 'kv4'],
   ])
 })
 

@@ -1,6 +1,6 @@
 import { type Context, hasAnswered, isReady, type RequiredNode, type Verdict } from '../../model.ts'
 import { mayBeRouted } from '../../policy/identity.ts'
-import { findOldNodes, findQueuesAtRisk, mayHaveSplit } from '../../policy/message-loss.ts'
+import { findOldNodes, findQueuesAtRisk, needsOnlyUpgrades } from '../../policy/message-loss.ts'
 import { groupBy } from '../group-by.ts'
 import { joinItems } from '../text/english.ts'
 import { runbook } from '../text/inputs-and-links.ts'
@@ -27,17 +27,15 @@ function chooseStep(verdict: Verdict, nodes: RequiredNode[], context: Context): 
   const atRisk = findQueuesAtRisk(verdict)
   if (atRisk.length > 0)
     return `${nameQueues(atRisk)} ${atRisk.length === 1 ? 'is' : 'are'} partitioned, so ${MESSAGES_AT_RISK} ${link}`
-  if (mayHaveSplit(verdict))
-    return `If the cluster has partitioned queues, ${MESSAGES_AT_RISK} ${link}`
   if (nodes.every(({ failure }) => failure?.code === 'too-old-image'))
     return `Builds from before May 5, 2026 lose messages in partitioned queues. If you are testing an image, don't deploy it. If this address forwards to a live node, read the runbook before upgrading that node. ${link}`
-  return adviseUpgrade(context)
+  return adviseOnOldNode(context, needsOnlyUpgrades(verdict))
 }
 
-/** The upgrade advice, with its safety conditions. The canary gives the same. */
-export const adviseUpgrade = (context: Context): string =>
+/** The advice if no queue is known to be at risk. The canary gives the same. */
+export const adviseOnOldNode = (context: Context, mayUpgrade: boolean): string =>
   `First check whether the cluster has partitioned queues. ${runbook(context, 'a-node-is-too-old')}
-- **None:** upgrade one node at a time, only while all others are up.
+- **None:** ${mayUpgrade ? 'upgrade one node at a time, only while all others are up' : "don't upgrade until the other problems are resolved"}.
 - **Any, or unsure:** ${MESSAGES_AT_RISK}`
 
 const PREDICATES = {

@@ -1,6 +1,6 @@
 import type { NodeFailureCode } from '../../failure-kinds.ts'
 import { type Context, type RequiredNode, USUAL_SQS_PORT, type Verdict } from '../../model.ts'
-import { findOldNodes, mayHaveSplit } from '../../policy/message-loss.ts'
+import { findOldNodes, needsOnlyUpgrades } from '../../policy/message-loss.ts'
 import { upperFirst } from '../text/english.ts'
 import { input, networkGuide, runbook, runner } from '../text/inputs-and-links.ts'
 import { codeSpan } from '../text/markdown.ts'
@@ -44,12 +44,18 @@ const bypassProxy = (context: Context, nodes: RequiredNode[]) => {
   return `To bypass ${runner(context)}'s proxy, set ${setting}. If the nodes are reachable only through a proxy, point \`http_proxy\` (or \`https_proxy\`) at an HTTP proxy that can reach their SQS port.`
 }
 
-/** The first step for each failure. `advice-order.ts` decides which comes first. */
+/** The first step for each failure. The keys are in the order of the advice, most urgent first. */
 export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
+  // Message loss. `message-loss.ts` has the one item for all old nodes.
+  'too-old': undefined,
+  'too-old-image': undefined,
+
+  // What any restart can make worse.
   'membership-mismatch': (context) =>
     `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
   unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
 
+  // Outages, starting with those that call for caution.
   'down-after-not-ready': (context) =>
     `It may come back in the same state, so it blocks the release until it is seen ready. Don't rerun while it is down, because a new run would not remember that. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
   'not-a-member': (context, [node]) =>
@@ -75,10 +81,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
   'down-behind-proxy': (context) =>
     `${upperFirst(runner(context))}'s proxy reaches other nodes, so check this address for typos. ${checkProcess(context)}`,
 
-  // `message-loss.ts` has the step for every old node.
-  'too-old': undefined,
-  'too-old-image': undefined,
-
+  // The gate's own configuration.
   'connect-blocked': (context) =>
     `Check the outbound firewall rules and the routes of ${runner(context)}. ${networkGuide(context)}`,
   'multiple-addresses': (context) =>
@@ -111,7 +114,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
     `Check the address in ${peers(context)}, and read the elastickv log there. ${downRunbook(context)}`,
   'missing-capability': (context, _nodes, verdict) => {
     const checkSpelling = `Check the spelling of ${input(context, 'capability')}.`
-    return findOldNodes(verdict).length > 0 || mayHaveSplit(verdict)
+    return findOldNodes(verdict).length > 0 || !needsOnlyUpgrades(verdict)
       ? `${checkSpelling} Don't upgrade for it until the other problems are resolved.`
       : `${checkSpelling} If it is correct, upgrade one node at a time, and only while all other nodes are up. ${runbook(context, 'restart-or-upgrade-nodes')}`
   },
