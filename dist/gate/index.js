@@ -4855,7 +4855,7 @@ const REMEDIATIONS = {
     'too-old-image': undefined,
     'membership-mismatch': (context) => `Don't restart or replace any node yet, because each side may hold messages that the other lacks. If ${peers(context)} mixes two clusters, such as staging and production, check each one separately. Otherwise, the cluster may have split. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
-    'down-after-not-ready': (context) => `It may come back in the same state, so it blocks the release until it is seen ready. Don't rerun while it is down, because a new run would not remember that. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
+    'down-after-not-ready': (context) => `Don't rerun while it is down: a new run would not remember that it wasn't ready, and it may come back in the same state. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
     'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
     refused: checkProcess,
     'all-refused': (context) => `Every node refused the connection, so the port may be wrong, or elastickv may be stopped on all of them. Compare ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
@@ -4936,9 +4936,7 @@ const STATUS = {
 };
 const nowDown = (earlier) => ({
     ...(0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)(`${earlier.label} and now down`),
-    predicate: (count) => count === 1
-        ? `was ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(earlier.label)} earlier in this run and is now down`
-        : `were ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .lowerFirst */ .oZ)(earlier.label)} earlier in this run and are now down`,
+    predicate: (0,_text_english_js__WEBPACK_IMPORTED_MODULE_0__/* .adjective */ .Al)('Now down').predicate,
 });
 
 

@@ -74,3 +74,10 @@ test.each([
 ])('there is no warning about a node that %s', (_, polls) => {
   expect(adviceAfter(polls, AT_RISK).join()).not.toMatch(WARNING)
 })
+
+test('the advice on an old node that went down says each thing once', () => {
+  expect(adviceAfter([three(OLD), three(DOWN)])).toEqual([
+    expect.stringMatching(/^(?!.*down).*kv2.*was too old/s),
+    expect.stringMatching(/^(?!.*too old).*kv2.*is now down.*Don't rerun while it is down/),
+  ])
+})

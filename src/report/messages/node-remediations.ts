@@ -57,7 +57,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
 
   // Outages, starting with those that call for caution.
   'down-after-not-ready': (context) =>
-    `It may come back in the same state, so it blocks the release until it is seen ready. Don't rerun while it is down, because a new run would not remember that. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
+    `Don't rerun while it is down: a new run would not remember that it wasn't ready, and it may come back in the same state. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
   'not-a-member': (context, [node]) =>
     `The members are ${nameMembers(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
   refused: checkProcess,

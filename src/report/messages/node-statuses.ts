@@ -1,4 +1,4 @@
-import { adjective, lowerFirst, noun, type Status } from '../text/english.ts'
+import { adjective, noun, type Status } from '../text/english.ts'
 
 /** Every state that a node can be shown in. */
 export const STATUS = {
@@ -20,8 +20,6 @@ export const STATUS = {
 /** The state of a node that went down after reporting not ready: "Too old and now down". */
 export const nowDown = (earlier: Status): Status => ({
   ...adjective(`${earlier.label} and now down`),
-  predicate: (count) =>
-    count === 1
-      ? `was ${lowerFirst(earlier.label)} earlier in this run and is now down`
-      : `were ${lowerFirst(earlier.label)} earlier in this run and are now down`,
+  // The advice has an item of its own for a node that was too old, and needn't say so twice.
+  predicate: adjective('Now down').predicate,
 })
