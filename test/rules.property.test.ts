@@ -155,10 +155,9 @@ test('the wait goes on if no node has just lost the capability, as when it was d
 /** The outcome, and every count in the headline, such as "2 of 3" and "1 down". */
 const resultOf = ({ verdict, report }) => [
   verdict.outcome,
-  ...report.headline
-    .replace(/`.*?`|\d+ more/g, '')
-    .match(/\b\d+ (of \d+|[a-z ]+)/gi)
-    .sort(),
+  ...(
+    report.headline.replace(/`.*?`|\d+ more/g, '').match(/\b\d+ (of \d+|[a-z ]+)/gi) ?? []
+  ).sort(),
 ]
 
 test('reordering `peers` changes neither the outcome nor the counts', () =>

@@ -30745,7 +30745,7 @@ function summarize(verdict, capability) {
     const counts = groupByStatus(nodes.filter((node) => !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isReady */ .i_)(node))).map((group) => (0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .statusOf */ .c2)(group[0]).count(group.length));
     const problem = describeMembershipProblem(verdict);
     if (problem && counts.length === 0)
-        return `${problem} (${countReady(verdict)})`;
+        return problem;
     return [
         `${countReady(verdict)} for ${purpose}`,
         counts.length > 0 ? ` (${counts.join(', ')})` : '',

@@ -102,9 +102,11 @@ test.each([
   })
 })
 
-test('if every node is ready and the step fails, the headline leads with the cause', () => {
-  expect(check([listed('kv1')]).headline).toMatch(/^Failed: only one node/)
-  expect(check([listed('kv1'), listed('kv2')], 'strict').headline).toMatch(/^Failed: \D+Raft port/)
+test('if every node is ready and the step fails, the headline has the cause and no count', () => {
+  expect(check([listed('kv1')]).headline).toMatch(/^Failed: only one node\D+$/)
+  expect(check([listed('kv1'), listed('kv2')], 'strict').headline).toMatch(
+    /^Failed: \D+Raft port\D+$/,
+  )
 })
 
 test('only a pass says that only the listed nodes were checked', () => {

@@ -22,8 +22,8 @@ export function summarize(verdict: Verdict, capability: string): string {
     statusOf(group[0]).count(group.length),
   )
   const problem = describeMembershipProblem(verdict)
-  // Above an all-green table, the count alone would read like a pass.
-  if (problem && counts.length === 0) return `${problem} (${countReady(verdict)})`
+  // "3 of 3 nodes ready" would read like a pass.
+  if (problem && counts.length === 0) return problem
   return [
     `${countReady(verdict)} for ${purpose}`,
     counts.length > 0 ? ` (${counts.join(', ')})` : '',
