@@ -1,14 +1,14 @@
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { toGateResult } from '../src/output/result.ts'
 import { hasMajority } from '../src/policy/queue-answers.ts'
-import { isWorthRetrying } from '../src/policy/verdict.ts'
 import { HEALTH, scenarios } from './builders/scenarios.ts'
-import { findNode, simulate } from './fakes/simulation.ts'
+import { findNode, simulate, useSimulation } from './fakes/simulation.ts'
 import { forAll } from './helpers/property.ts'
 
 // The gate's rules, over random clusters. Each compares the gate's result with the simulated truth.
 
-const forAllRuns = forAll(scenarios.map((scenario) => simulate(scenario)))
+beforeEach(useSimulation)
+const forAllRuns = forAll(scenarios, simulate)
 
 /** Whether elastickv itself answers in a node's state. */
 const answers = ({ state }) => HEALTH[state][0] === 200 && state !== 'otherService'
@@ -21,11 +21,17 @@ const isReady = (node, { capability }) =>
 const requiredNodes = ({ polls, verdict }) =>
   verdict.nodes.flatMap((node) => findNode(polls.at(-1), node) ?? [])
 
-/** A node's states in the polls that must have probed it, oldest first. */
-const statesOf = ({ name, isListed }, { polls }) =>
-  (isListed ? polls : polls.slice(-1)).map((nodes) => nodes.find((node) => node.name === name))
+/** A node's state in the last poll in which it answered a probe. */
+const lastAnswerOf = ({ name }, { polls }) =>
+  polls.flat().findLast((node) => node.name === name && node.wasProbed && answers(node))
 
-const lastAnswerOf = (node, run) => statesOf(node, run).findLast(answers)
+/** The required nodes of a poll that were ready in the one before, and now lack the capability. */
+const regressedNodes = ({ polls, inputs }, index) =>
+  polls[index].filter((node, at) => {
+    const before = polls[index - 1]?.[at]
+    const wasReady = before?.wasProbed && isReady(before, inputs)
+    return wasReady && node.isRequired && answers(node) && !advertises(node, inputs.capability)
+  })
 
 /** The required nodes that lack `htfifo`, or did when they last answered. */
 const oldNodes = (run) =>
@@ -40,6 +46,14 @@ function hasSeenSeparateClusters({ scenario, polls }) {
   const clusters = new Set(reporters.map(({ cluster }) => cluster))
   return scenario.memberHosts !== 'container' && clusters.size > 1
 }
+
+/** The queues that a required, ready node would have called partitioned in any of these polls. */
+function findConfirmedQueues(polls, inputs) {
+  const ready = polls.flat().filter((node) => node.isRequired && isReady(node, inputs))
+  return inputs.queues.filter((_, n) => ready.some(({ lookups }) => lookups[n] === 'partitioned'))
+}
+
+const OFFERS_UPGRADE = /(?<!don't )upgrad(?!e can make the loss)/i
 
 const isLossWarning = (item) => /#a-node-is-too-old/.test(item) && /lose messages|lost/.test(item)
 
@@ -63,7 +77,7 @@ test('a pass that relies on `queues` has each confirmed in that poll, one cluste
     expect(run.inputs.queues).not.toEqual([])
     for (const queue of run.inputs.queues.keys()) {
       const states = ready.map(({ lookups }) => lookups[queue])
-      expect(states).toContain('partitioned')
+      expect(states.join()).toMatch(/partitioned|election/)
       expect(states.join()).not.toMatch(/missing|ordinary/)
     }
     expect(hasSeenSeparateClusters(run)).toBe(false)
@@ -72,9 +86,9 @@ test('a pass that relies on `queues` has each confirmed in that poll, one cluste
   }))
 
 test('with `raft-port` empty and member names that resolve, a healthy, fully listed cluster of two or more passes', () =>
-  forAllRuns(({ scenario }, given) => {
+  forAllRuns(async ({ scenario }, given) => {
     given(scenario.nodes.length > 1 && scenario.memberHosts !== 'container')
-    const { verdict } = simulate({
+    const { verdict } = await simulate({
       ...scenario,
       nodes: scenario.nodes.map((node) => ({ ...node, isListed: true, isRebuilt: false })),
       secondClusterFrom: 7,
@@ -84,10 +98,10 @@ test('with `raft-port` empty and member names that resolve, a healthy, fully lis
     expect(verdict.outcome).toBe('passed')
   }))
 
-test('a failed run warns about message loss if a required node lacks htfifo, or did when it last answered', () =>
+test('a failed run first warns about message loss if a required node lacks htfifo, or did when it last answered', () =>
   forAllRuns((run, given) => {
     given(run.verdict.outcome === 'failed' && oldNodes(run).length > 0)
-    expect(run.report.advice.filter(isLossWarning)).toHaveLength(1)
+    expect(run.report.advice.filter(isLossWarning)).toEqual([run.report.advice[0]])
   }))
 
 test('no other run warns about message loss', () =>
@@ -101,55 +115,70 @@ test('no other run warns about message loss', () =>
 
 test('a queue at risk is named in the first item, and then no item advises an upgrade', () =>
   forAllRuns((run, given) => {
-    const confirmers = (queue) =>
-      run.polls
-        .flat()
-        .filter(
-          (node) =>
-            node.isListed && isReady(node, run.inputs) && node.lookups[queue] === 'partitioned',
-        )
-    const atRisk = run.inputs.queues.filter((_, queue) => confirmers(queue).length > 0)
+    const atRisk = findConfirmedQueues(run.polls, run.inputs)
     given(run.verdict.outcome === 'failed' && oldNodes(run).length > 0 && atRisk.length > 0)
     expect(run.report.advice[0]).toSatisfy(isLossWarning)
     for (const name of atRisk) expect(run.report.advice[0]).toContain(name)
-    expect(run.report.advice.join()).not.toMatch(/(?<!don't )upgrad(?!e can make the loss)/i)
+    expect(run.report.advice.join()).not.toMatch(OFFERS_UPGRADE)
   }))
 
-test('no item advises an upgrade while the cluster may have split', () =>
+test('no item advises an upgrade if a node is down or unhealthy, or may be split off or load-balanced', () =>
   forAllRuns((run, given) => {
-    given(hasSeenSeparateClusters(run) || /disagree/.test(run.report.headline))
-    expect(run.report.advice.join()).not.toMatch(/(?<!don't )upgrad(?!e can make the loss)/i)
+    const isUp = (node) => answers(node) && !node.state.startsWith('unhealthy')
+    const mayHaveSplit = hasSeenSeparateClusters(run) || /disagree/.test(run.report.headline)
+    const hasRegressed = regressedNodes(run, run.polls.length - 1).length > 0
+    given(!requiredNodes(run).every(isUp) || mayHaveSplit || hasRegressed)
+    // The advice on an image under test says to read the runbook before upgrading.
+    const advice = run.report.advice.filter((item) => !item.includes('testing an image'))
+    expect(advice.join()).not.toMatch(OFFERS_UPGRADE)
   }))
 
-test('the wait ends in failure when an address is ready in one poll and lacks the capability in the next', () =>
+test('the run ends in failure when an address is ready in one poll and lacks the capability in the next', () =>
   forAllRuns((run, given) => {
-    const { polls, inputs, verdict, report } = run
-    const hasRegressed = (node, before) =>
-      node.isListed &&
-      isReady(before, inputs) &&
-      answers(node) &&
-      !advertises(node, inputs.capability)
-    const index = polls.findIndex((nodes, n) =>
-      nodes.some((node, at) => n > 0 && hasRegressed(node, polls[n - 1][at])),
-    )
+    const index = run.polls.findIndex((_, n) => regressedNodes(run, n).length > 0)
     given(index >= 0)
-    expect([polls.length - 1, verdict.outcome, isWorthRetrying(verdict)]).toEqual([
-      index,
-      'failed',
-      false,
-    ])
-    expect(report.advice.join()).toMatch(/rolled back.*load balancer/)
+    expect([run.polls.length - 1, run.verdict.outcome]).toEqual([index, 'failed'])
+    expect(run.report.advice.join()).toMatch(/rolled back.*load balancer/)
   }))
 
-test('the wait goes on if no node has just lost the capability, as when it was down in between', () =>
-  forAllRuns(({ polls, inputs, verdict }, given) => {
-    const hasRegressed = (node, at) =>
-      polls.length > 1 &&
-      isReady(polls.at(-2)[at], inputs) &&
-      answers(node) &&
-      !advertises(node, inputs.capability)
-    given(verdict.outcome === 'failed' && !polls.at(-1).some(hasRegressed))
-    expect(isWorthRetrying(verdict)).toBe(true)
+test('any other run fails only when `wait` is over, as when the node was down in between', () =>
+  forAllRuns((run, given) => {
+    const { polls, scenario, verdict } = run
+    given(verdict.outcome === 'failed' && regressedNodes(run, polls.length - 1).length === 0)
+    expect(polls).toHaveLength(scenario.polls.length)
+  }))
+
+test('every poll looks up every queue on every required node that is ready', () =>
+  forAllRuns(({ polls, inputs }, given) => {
+    given(inputs.queues.length > 0)
+    const ready = polls.flat().filter((node) => node.isRequired && isReady(node, inputs))
+    const isSkipped = ({ lookupCounts }) => inputs.queues.some((_, n) => lookupCounts[n] === 0)
+    expect(ready.filter(isSkipped)).toEqual([])
+  }))
+
+test('a hotfix passes in the first poll if the queues exist and a minority is down, even during an election', () =>
+  forAllRuns(async ({ scenario }, given) => {
+    given(scenario.nodes.length > 2 && scenario.memberHosts !== 'container')
+    const lookups = scenario.nodes.map((_, n) => [n, 0, 'election'])
+    const poll = { states: [[1, 'refused']], closedRaftPorts: [], lookups }
+    const { verdict, polls } = await simulate({
+      ...scenario,
+      nodes: scenario.nodes.map((node) => ({ ...node, isListed: true, isRebuilt: false })),
+      secondClusterFrom: 7,
+      raftPort: '',
+      queues: ['a.fifo', 'b.fifo'],
+      polls: [poll, poll],
+    })
+    expect([verdict.outcome, polls.length]).toEqual(['passed-with-warning', 1])
+  }))
+
+test('a run that is canceled during a lookup fails, and names the queues that earlier polls found at risk', () =>
+  forAllRuns((run, given) => {
+    expect(run.interim.map(({ outcome }) => outcome)).toEqual(run.polls.map(() => 'failed'))
+    const atRisk = findConfirmedQueues(run.polls.slice(0, -1), run.inputs)
+    given(run.verdict.outcome === 'failed' && oldNodes(run).length > 0 && atRisk.length > 0)
+    const shown = run.interim.at(-1).queues.filter(({ state }) => state === 'partitioned')
+    expect(shown.map(({ name }) => name)).toEqual(expect.arrayContaining(atRisk))
   }))
 
 /** The outcome, and every count in the headline, such as "2 of 3" and "1 down". */
@@ -161,19 +190,23 @@ const resultOf = ({ verdict, report }) => [
 ]
 
 test('reordering `peers` changes neither the outcome nor the counts', () =>
-  forAllRuns((run, given) => {
+  forAllRuns(async (run, given) => {
     given(run.inputs.peers.length > 1)
     const { scenario } = run
     const keyOf = (peer) => scenario.shuffle[run.peers.indexOf(peer)]
-    const shuffled = simulate(scenario, (peers) => peers.toSorted((a, b) => keyOf(a) - keyOf(b)))
+    const shuffled = await simulate(scenario, (peers) =>
+      peers.toSorted((a, b) => keyOf(a) - keyOf(b)),
+    )
     expect(resultOf(shuffled)).toEqual(resultOf(run))
   }))
 
 test('adding an alias changes neither the outcome nor the counts, nor whether a majority is up', () =>
-  forAllRuns((run, given) => {
+  forAllRuns(async (run, given) => {
     const { scenario } = run
     given(run.polls[0].some(({ isListed, hasAlias }) => isListed && hasAlias))
-    const plain = simulate(scenario, (peers) => peers.filter((peer) => !peer.startsWith('alias')))
+    const plain = await simulate(scenario, (peers) =>
+      peers.filter((peer) => !peer.startsWith('alias')),
+    )
     expect(resultOf(run)).toEqual(resultOf(plain))
     expect(hasMajority(run.verdict)).toBe(hasMajority(plain.verdict))
   }))

@@ -44,17 +44,18 @@ const node = fc.record({
 /** An index into the nodes, which wraps around. */
 const index = fc.nat(6)
 
+/** During an `election`, a lookup fails at first, and then finds the queue partitioned. */
+const lookup = fc.constantFrom('election', ...Object.keys(LOOKUPS))
+
 /** What differs in one poll from a cluster whose nodes are ready and whose queues exist. */
 const poll = fc.record({
   states: fc.array(fc.tuple(index, fc.constantFrom(...Object.keys(HEALTH))), { maxLength: 3 }),
   closedRaftPorts: fc.array(index, { maxLength: 2 }),
-  lookups: fc.array(fc.tuple(index, fc.nat(1), fc.constantFrom(...Object.keys(LOOKUPS))), {
-    maxLength: 3,
-  }),
+  lookups: fc.array(fc.tuple(index, fc.nat(1), lookup), { maxLength: 3 }),
 })
 
 /** One or two clusters of up to seven nodes in all, the gate's inputs, and up to four polls. */
-export const scenarios = fc.record({
+const anyScenario = fc.record({
   nodes: fc.array(node, { minLength: 1, maxLength: 7 }),
   /** The nodes from this index on form a second cluster, with the same Raft IDs. */
   secondClusterFrom: usually(7, 1, 2, 3),
@@ -69,3 +70,35 @@ export const scenarios = fc.record({
   shuffle: fc.shuffledSubarray([...Array(14).keys()], { minLength: 14 }),
   polls: fc.array(poll, { minLength: 1, maxLength: 4 }),
 })
+
+const rolloutState = fc.constantFrom('ready', 'legacy', 'refused')
+
+/**
+ * One cluster in which two nodes change versions and restart, and one of them may be known only
+ * through discovery. What depends on earlier polls would be too rare in the other scenarios.
+ */
+const rollout = fc
+  .tuple(
+    anyScenario,
+    fc.boolean(),
+    fc.array(fc.tuple(poll, rolloutState, rolloutState), { minLength: 2, maxLength: 4 }),
+  )
+  .map(([scenario, isListed, polls]) => ({
+    ...scenario,
+    nodes: [true, isListed, true, true, true].map((isListed) => ({
+      ...scenario.nodes[0],
+      isListed,
+      isRebuilt: false,
+    })),
+    secondClusterFrom: 7,
+    areRaftPortsOpen: true,
+    polls: polls.map(([poll, second, third]) => ({
+      ...poll,
+      states: [
+        [1, second],
+        [2, third],
+      ],
+    })),
+  }))
+
+export const scenarios = fc.oneof(anyScenario, rollout)

@@ -1,64 +1,76 @@
-import { MAX_WAVES } from '../../src/model.ts'
-import { NO_HISTORY, recall, remember } from '../../src/policy/history.ts'
-import { planNextWave } from '../../src/policy/membership/discovery.ts'
-import { addQueueStates, NO_LOOKUPS, recordLookup } from '../../src/policy/queue-history.ts'
-import { decide, evaluate, isWorthRetrying } from '../../src/policy/verdict.ts'
-import { parseHealth } from '../../src/probe/health.ts'
-import { parseLookup } from '../../src/probe/queue-lookup.ts'
+import { onTestFinished, vi } from 'vitest'
+import { pollCluster } from '../../src/poll.ts'
+import * as dns from '../../src/probe/dns.ts'
+import { ProbeError } from '../../src/probe/errors.ts'
+import * as raft from '../../src/probe/raft/query.ts'
 import { describeVerdict } from '../../src/report/verdict-report.ts'
 import { contextOf } from '../builders/inputs.ts'
 import { HEALTH, LOOKUPS } from '../builders/scenarios.ts'
+import { useVirtualClock } from '../helpers/virtual-clock.ts'
+
+let clock = { now: 0 }
+/** The nodes as they are in the current poll. */
+let current = []
+
+/** Until the test ends, the clock, DNS and the Raft ports are those of the simulation. */
+export function useSimulation() {
+  clock = useVirtualClock()
+  const failure = { code: 'raft-unavailable', raftPort: 50_051, cause: { code: 'refused' } }
+  const spies = [
+    vi
+      .spyOn(dns, 'resolveAddress')
+      .mockImplementation(async (hostname) => findNode(current, { url: { hostname } })?.address),
+    vi.spyOn(raft, 'queryMembers').mockImplementation(async ({ hostname }) => {
+      const members = findNode(current, { url: { hostname } })?.members ?? []
+      return members.length > 0 ? { members } : { members, failure }
+    }),
+  ]
+  onTestFinished(() => {
+    for (const spy of spies) spy.mockRestore()
+  })
+}
 
 /**
- * Plays a scenario through the gate's pure code, without a network or a clock. Returns the verdict
- * and report, and the truth about the nodes in each poll that the gate made.
+ * Runs the gate's own loop against a scenario, one run at a time. Returns the verdict and report,
+ * and the truth about the nodes in each poll that the gate made.
  */
-export function simulate(scenario, editPeers = (peers) => peers) {
+export async function simulate(scenario, editPeers = (peers) => peers) {
   const { capability, queues, raftPort } = scenario
-  const peers = editPeers(listPeers(describeNodes(scenario, scenario.polls[0])))
+  const polls = []
+  function startPoll() {
+    current = describeNodes(scenario, scenario.polls[polls.length])
+    polls.push(current)
+  }
+  startPoll()
+
+  const peers = editPeers(listPeers(current))
   const context = contextOf({
     peers: peers.join(),
     capability,
     queues: queues.join(),
     'raft-port': raftPort,
+    wait: '1h',
   })
   const { inputs } = context
 
-  const polls = []
-  let [history, lookups, verdict] = [NO_HISTORY, NO_LOOKUPS]
-  for (const changes of scenario.polls) {
-    const nodes = describeNodes(scenario, changes)
-    polls.push(nodes)
-
-    const probed = []
-    for (let wave = inputs.peers, count = 0; count < MAX_WAVES; count++) {
-      probed.push(...wave.map((target) => recall(history, probe(target, nodes, capability))))
-      wave = planNextWave(probed, inputs)
-    }
-    const evaluation = evaluate(probed, inputs.raft.mode)
-    history = remember(history, probed, evaluation.nodes)
-    lookups = recordLookup(lookups, queues, lookUp(evaluation, nodes, queues))
-    verdict = addQueueStates(decide(evaluation, lookups.latest), lookups)
-    if (!isWorthRetrying(verdict)) break
+  /** What the run would report if it were canceled during each poll's lookup. */
+  const interim = []
+  function onProbed(poll) {
+    interim.push(poll)
+    for (const node of poll.nodes)
+      Object.assign(findNode(current, node) ?? {}, { isRequired: true })
+    if (polls.length === scenario.polls.length) clock.now += inputs.waitMs
   }
+  const verdict = await pollCluster(inputs, { connect }, { onProbed, onRetry: startPoll })
   const report = describeVerdict(verdict, context)
-  // fast-check prints a counterexample with this method.
-  return {
-    scenario,
-    peers,
-    inputs,
-    polls,
-    verdict,
-    report,
-    toString: () => JSON.stringify(scenario),
-  }
+  return { scenario, peers, inputs, polls, interim, verdict, report }
 }
 
 /** The node that a probe of this URL reaches, if any. */
 export const findNode = (nodes, { url }) =>
   nodes.find(({ name, address }) => [name, `alias-${name}`, address].includes(url.hostname))
 
-/** The truth about each node during one poll. */
+/** The truth about each node during one poll. The run adds which requests reached it. */
 function describeNodes(scenario, { states, closedRaftPorts, lookups }) {
   const { secondClusterFrom, memberHosts, network, areRaftPortsOpen, raftPort } = scenario
   const nodes = scenario.nodes.map((node, n) => {
@@ -78,6 +90,7 @@ function describeNodes(scenario, { states, closedRaftPorts, lookups }) {
         raftPort !== 'none' &&
         !closedRaftPorts.some(isThis) &&
         !/frozen|noRoute/.test(state),
+      lookupCounts: [0, 0],
       lookups: [0, 1].map(
         (queue) =>
           lookups.find(([index, other]) => isThis(index) && other === queue)?.[2] ?? 'partitioned',
@@ -100,31 +113,27 @@ const listPeers = (nodes) =>
     .filter(({ isListed }) => isListed)
     .flatMap((node) => [node[node.listedBy], ...(node.hasAlias ? [`alias-${node.name}`] : [])])
 
-function probe(target, nodes, capability) {
-  const node = findNode(nodes, target)
-  const members = node?.members ?? []
-  const failure = { code: 'raft-unavailable', raftPort: 50_051, cause: { code: 'refused' } }
-  return {
-    ...target,
-    resolvedAddress: node?.address,
-    health: parseHealth(toExchange(node ? HEALTH[node.state] : { code: 'dns-error' }), capability),
-    membership: members.length > 0 ? { members } : { members, failure },
-    latencyMs: 4,
-  }
+const connect = (target) => ({
+  async send({ body }) {
+    const node = findNode(current, target)
+    if (!node) throw new ProbeError({ code: 'dns-error' })
+    const answer = body ? lookUp(node, body) : probe(node)
+    if (!Array.isArray(answer)) throw new ProbeError(answer)
+    return { statusCode: answer[0], body: Buffer.from(answer[1]) }
+  },
+  close: () => undefined,
+})
+
+function probe(node) {
+  node.wasProbed = true
+  return HEALTH[node.state]
 }
 
-const lookUp = (evaluation, nodes, queues) =>
-  evaluation.nodes
-    .filter(({ health }) => health.status === 'advertises')
-    .flatMap((node) =>
-      queues.map((name, n) => ({
-        name,
-        node,
-        ...parseLookup(toExchange(LOOKUPS[findNode(nodes, node).lookups[n]])),
-      })),
-    )
-
-const toExchange = (answer) =>
-  Array.isArray(answer)
-    ? { response: { statusCode: answer[0], body: Buffer.from(answer[1]) } }
-    : { failure: answer }
+function lookUp(node, body) {
+  const queue = body.includes('a.fifo') ? 0 : 1
+  node.lookupCounts[queue]++
+  const state = node.lookups[queue]
+  if (state !== 'election') return LOOKUPS[state]
+  // A node with an alias gets two lookups at once.
+  return node.lookupCounts[queue] > 2 ? LOOKUPS.partitioned : LOOKUPS.noLeader
+}

@@ -12,33 +12,34 @@ function given(condition) {
 }
 
 /**
- * Returns a function that checks a property over seeded random cases, which are generated once.
+ * Returns a function that checks a property over seeded random cases, each of which is run once.
  * The property calls `given(condition)` for its precondition, which one case in fifty must meet.
  */
-export function forAll(arbitrary) {
-  let cases = []
-  return (property) => {
-    function isChecked(value) {
+export function forAll(arbitrary, run = (value) => value) {
+  const results = []
+  return async (property) => {
+    async function isChecked(result) {
       try {
-        property(value, given)
+        await property(result, given)
         return true
       } catch (error) {
         if (error === SKIP) return false
         throw error
       }
     }
-    if (cases.length === 0) cases = fc.sample(arbitrary, OPTIONS)
-    let checked = []
+    if (results.length === 0)
+      for (const value of fc.sample(arbitrary, OPTIONS)) results.push(await run(value))
+    let checked = 0
     try {
-      checked = cases.filter(isChecked)
+      for (const result of results) if (await isChecked(result)) checked++
     } catch (error) {
       // The same seed finds the counterexample again, and this time fast-check shrinks it.
-      fc.assert(
-        fc.property(arbitrary, (value) => void isChecked(value)),
+      await fc.assert(
+        fc.asyncProperty(arbitrary, async (value) => void (await isChecked(await run(value)))),
         OPTIONS,
       )
       throw error
     }
-    expect(checked.length, 'cases that meet the precondition').toBeGreaterThan(cases.length / 50)
+    expect(checked, 'cases that meet the precondition').toBeGreaterThan(results.length / 50)
   }
 }
