@@ -85,7 +85,7 @@ async function lookUpWithRetries(
       rounds.push(answers)
       merged = mergeAnswers([...merged, ...answers])
 
-      // Only a failure leads to a second round, so the window starts at the node's first one.
+      // The time for retries starts after the first round, however long that took to fail.
       endsAt ??= performance.now() + ELECTION_GRACE_MS
       const findNext = () => findRetryable(merged, answers, evaluation)
       const hasProgressed = answers.some(({ state }) => state === 'partitioned')

@@ -21,7 +21,7 @@ export class Wait {
   }
 
   async untilNextPoll(): Promise<void> {
-    // Timers can fire early, so after the pause, the clock can't tell that the time is up.
+    // Decide this before the pause. If the timer fires early, the clock still shows time left.
     this.#isFinalPoll = this.leftMs <= POLL_INTERVAL_MS
     await sleep(Math.min(this.leftMs, POLL_INTERVAL_MS))
   }

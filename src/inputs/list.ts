@@ -65,7 +65,7 @@ const isItem = (token: Token | undefined): token is string =>
 function tokenize(line: string): Token[] {
   const words: string[] = line.match(/[,;]|[^\s,;]+/g) ?? []
   if (words.length === 0) return [EMPTY_LINE]
-  // A folded block puts every "- item" on one line. Without a leading dash, it may be a range.
+  // YAML can fold a list into "- a - b". Without the first dash, it may be meant as a range.
   if (words[0] !== '-' && words.includes('-'))
     throw new InvalidValue('found a "-" between items. Ranges are not supported, so list each item')
   return words.flatMap((word, index): Token[] => {

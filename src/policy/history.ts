@@ -54,13 +54,13 @@ export function remember(
   const ready = probed.filter(isReady)
   const notReady = required.filter((node) => hasAnswered(node) && !isReady(node))
   const answers = new Map(history.answers)
-  // If two names of one node disagree, the one that isn't ready is written last.
+  // If one node answered differently under two names, "not ready" overwrites "ready".
   for (const node of [...ready, ...notReady])
     for (const key of keysOf(node)) answers.set(key, node.health)
   return { memberLists, answers, readyUrls: new Set(ready.map(({ url }) => url.href)) }
 }
 
-/** Between polls, a name can move to another address, and an address can get another name. */
+/** Recognizes a node by its URL or by its address, because either can change between polls. */
 const keysOf = (node: ProbeResult): string[] => [node.url.href, endpointOf(node)]
 
 /** A node that reported not ready is presumed to stay so until it is seen ready. */

@@ -24,7 +24,7 @@ export function mergeAnswers(answers: LookupResult[]): LookupResult[] {
   return [...best.values()]
 }
 
-/** A real rejection says more than a rate limit. */
+/** A rate limit is temporary, so it must not hide another node's permanent rejection. */
 const rankOf = (answer: LookupResult): number =>
   PRECEDENCE[isThrottled(answer) ? 'unavailable' : answer.state]
 
@@ -42,7 +42,7 @@ export function findRetryable(
     .map(({ name }) => name)
 }
 
-/** The answers that only elastickv gives, and that another node would repeat. */
+/** The states that fail the gate, and that no retry and no other node would change. */
 const FINAL_STATES: QueueState[] = ['missing', 'not-partitioned', 'unauthorized']
 
 const isTransient = ({ failure }: LookupResult): boolean =>
@@ -68,6 +68,6 @@ export function hasMajority(evaluation: Evaluation): boolean {
 /** Whether a proxy rate-limited the lookup, which says nothing about its configuration. */
 export const isThrottled = ({ failure }: LookupResult): boolean => failure?.statusCode === 429
 
-/** Whether elastickv or a proxy turned the lookup down, as it will again until someone steps in. */
+/** Whether elastickv or a proxy rejected the lookup for a reason that retrying won't fix. */
 export const isRejected = (queue: LookupResult): boolean =>
   queue.state === 'unauthorized' || (queue.state === 'unexpected-response' && !isThrottled(queue))

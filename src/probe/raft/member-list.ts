@@ -40,8 +40,8 @@ async function readMessage(stream: AsyncIterable<Buffer>): Promise<Buffer> {
 const declaredLength = (frame: Buffer): number =>
   frame.length >= PREFIX_BYTES && frame[0] === 0 ? frame.readUInt32BE(1) : 0
 
-// n nodes report n² members, but nearly the same ones, and usually in identical lists. Without a
-// cache, 500 nodes take three times as long and time out.
+// Every node reports nearly the same list, so decoded lists and members are cached. Otherwise,
+// 500 nodes take three times as long and time out.
 let lastList: { message: Buffer; members: Member[] } | undefined
 const decodedMembers = new Map<string, Member>()
 

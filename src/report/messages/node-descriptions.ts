@@ -38,10 +38,7 @@ const viaProxy = ({ error, quote, timeout }: MessageParameters) =>
     ? `No response through the proxy within ${timeout}`
     : `The request through the proxy failed with ${error}${quote}`
 
-/**
- * The Status and Detail columns for each failure. The detail states only what was observed. The
- * remediations have their own table: one record per code was longer, and harder to read.
- */
+/** The Status and Detail columns for each failure. The detail states only what was observed. */
 const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
   'too-old': [STATUS.tooOld, withoutCapability],
   'too-old-image': [STATUS.tooOld, withoutCapability],

@@ -32,7 +32,7 @@ export function describeQueues(verdict: Verdict): string {
   const caveat = groups.has(NOT_CONFIRMED)
     ? " That isn't an all-clear: an old node can hide partitions, and the cluster may have other queues."
     : ''
-  // The advice on an outage has the reason, and so has the warning about a rejection in a pass.
+  // Say why a lookup failed, unless `explainQueues` or `warnAboutQueues` already does.
   const unchecked = groups
     .get(NOT_CHECKED)
     ?.find((queue) => queue.failure && (verdict.outcome === 'failed' || !isRejected(queue)))
