@@ -181,7 +181,7 @@ export interface Observation extends ProbeResult {
   latestMembers: Member[]
   /** The last health response from elastickv itself, in this poll or an earlier one. */
   lastAnswer: Health | undefined
-  /** Whether this address was ready in the previous poll, and now lacks the capability. */
+  /** Whether this address lacks the capability, but was ready in the previous poll or earlier in this one. */
   hasRegressed: boolean
 }
 

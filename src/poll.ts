@@ -6,6 +6,7 @@ import { configureDns } from './probe/dns.ts'
 import type { Network } from './probe/http.ts'
 import { probeNode } from './probe/node.ts'
 import { QueueCheck } from './queue-check.ts'
+import { recheckBeforePass } from './recheck.ts'
 import { Wait } from './wait.ts'
 
 /** Follows the polls of a run. */
@@ -53,5 +54,5 @@ async function probeCluster(
     probed.push(...results.map((result) => recall(history, result)))
     wave = planNextWave(probed, inputs)
   }
-  return probed
+  return recheckBeforePass(probed, inputs, network)
 }

@@ -15,8 +15,9 @@ const ALLOWED: Record<string, string[]> = {
   report: ['policy'], // No packages, and so no I/O.
   output: ['report', 'packages'],
   'queue-check.ts': ['policy', 'probe', 'packages'],
+  'recheck.ts': ['policy', 'probe'],
   'wait.ts': ['packages'],
-  'poll.ts': ['wait.ts', 'queue-check.ts', 'policy', 'probe'],
+  'poll.ts': ['wait.ts', 'recheck.ts', 'queue-check.ts', 'policy', 'probe'],
   'lifecycle.ts': ['report', 'output', 'packages'],
   'gate.ts': ['lifecycle.ts', 'inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],
   canary: ['lifecycle.ts', 'inputs', 'probe', 'poll.ts', 'report', 'output', 'packages'],

@@ -26783,7 +26783,7 @@ __nccwpck_require__.a(module, async (__webpack_handle_async_dependencies__, __we
 /* harmony import */ var _inputs_context_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(5722);
 /* harmony import */ var _lifecycle_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7625);
 /* harmony import */ var _output_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6262);
-/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7568);
+/* harmony import */ var _poll_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(1803);
 /* harmony import */ var _probe_direct_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7865);
 /* harmony import */ var _report_verdict_report_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4937);
 /* harmony import */ var _inputs_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7484);
@@ -28479,7 +28479,7 @@ const areAllPartitioned = (queues) => queues.length > 0 && queues.every(({ state
 
 /***/ }),
 
-/***/ 7568:
+/***/ 1803:
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -30078,6 +30078,11 @@ function probeNode(node, inputs, network) {
         };
     });
 }
+async function probeHealth(node, inputs, network) {
+    const connection = network.connect(node);
+    const request = await withDeadline(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline).finally(connection.close));
+    return { health: parseHealth(request, inputs.capability), request };
+}
 
 // EXTERNAL MODULE: ./src/policy/message-loss.ts
 var message_loss = __nccwpck_require__(4273);
@@ -30242,6 +30247,35 @@ async function lookUpOnce(evaluation, inputs, network) {
     return answers.flat();
 }
 
+// EXTERNAL MODULE: ./src/policy/identity.ts
+var identity = __nccwpck_require__(5446);
+;// CONCATENATED MODULE: ./src/recheck.ts
+
+
+
+
+const EXTRA_PROBES = 8;
+const MAX_RECHECKED_NODES = 9;
+async function recheckBeforePass(probed, inputs, network) {
+    const listed = (0,identity/* findDistinct */.cG)(probed.filter(({ isListed }) => isListed));
+    if (listed.length > MAX_RECHECKED_NODES)
+        return probed;
+    if ((0,policy_verdict/* decide */.LD)((0,policy_verdict/* evaluate */._3)(probed, inputs.raft.mode)).outcome !== 'passed')
+        return probed;
+    const targets = listed.filter((node) => !(0,identity/* mayBeRouted */.MP)(node));
+    return Promise.all(probed.map((node) => (targets.includes(node) ? recheck(node, inputs, network) : node)));
+}
+async function recheck(node, inputs, network) {
+    const probes = Array.from({ length: EXTRA_PROBES }, () => probeHealth(node, inputs, network));
+    const lacking = (await Promise.all(probes)).filter(({ health }) => (0,model/* lacksCapability */.JJ)(health));
+    const worst = lacking.find(({ health }) => !health.capabilities.includes(model/* HTFIFO */.Jz)) ?? lacking[0];
+    if (!worst)
+        return node;
+    const { health, request } = worst;
+    network.trace?.({ ...request, resolvedAddress: node.resolvedAddress });
+    return { ...node, health, lastAnswer: health, hasRegressed: true };
+}
+
 ;// CONCATENATED MODULE: ./src/wait.ts
 
 const POLL_INTERVAL_MS = 1_000;
@@ -30264,6 +30298,7 @@ class Wait {
 }
 
 ;// CONCATENATED MODULE: ./src/poll.ts
+
 
 
 
@@ -30297,7 +30332,7 @@ async function probeCluster(inputs, network, history) {
         probed.push(...results.map((result) => (0,policy_history/* recall */.I9)(history, result)));
         wave = (0,discovery/* planNextWave */.E)(probed, inputs);
     }
-    return probed;
+    return recheckBeforePass(probed, inputs, network);
 }
 
 
@@ -30559,7 +30594,7 @@ function explainRegression({ nodes }, context) {
     if (regressed.length === 0)
         return [];
     return [
-        `**${(0,names/* nameNodes */.db)(regressed)} lost the capability between two polls, so the gate stopped waiting.** Either the node was just rolled back, or the address is a load balancer, such as a Swarm ingress port or a NodePort. A load balancer can hide an old node, so check that ${(0,inputs_and_links/* input */.hF)(context, 'peers')} has each node's own address.`,
+        `**${(0,names/* nameNodes */.db)(regressed)} answered first with the capability, and then without it.** Either a node was just rolled back, or the address is a load balancer, such as a Swarm ingress port or a NodePort. Waiting or rerunning could then pass by chance, so check that ${(0,inputs_and_links/* input */.hF)(context, 'peers')} has each node's own address.`,
     ];
 }
 function suggestWait({ outcome, nodes }, context) {

@@ -1,8 +1,8 @@
-import type { ClusterNode, Inputs, ProbeResult } from '../model.ts'
+import type { ClusterNode, Health, Inputs, ProbeResult } from '../model.ts'
 import { withDeadline } from './deadline.ts'
 import { resolveAddress } from './dns.ts'
 import { createHealthRequest, parseHealth } from './health.ts'
-import { exchange, type Network } from './http.ts'
+import { type Exchange, exchange, type Network } from './http.ts'
 import { probeMembership } from './raft/membership.ts'
 
 /** Probes a node's health endpoint and Raft ports concurrently, within `timeout`. */
@@ -31,4 +31,17 @@ export function probeNode(
       latencyMs: health.durationMs,
     }
   })
+}
+
+/** Probes only the health endpoint, on a new connection and within `timeout`. Logs nothing. */
+export async function probeHealth(
+  node: ClusterNode,
+  inputs: Inputs,
+  network: Network,
+): Promise<{ health: Health; request: Exchange }> {
+  const connection = network.connect(node)
+  const request = await withDeadline(inputs.timeoutMs, (deadline) =>
+    exchange(connection, createHealthRequest(node), deadline).finally(connection.close),
+  )
+  return { health: parseHealth(request, inputs.capability), request }
 }

@@ -72,7 +72,7 @@ test('the wait ends when an address goes from ready to too old', async () => {
   expect([verdict.outcome, ...advise(verdict, contextOf())]).toEqual([
     'failed',
     expect.stringContaining('is too old'),
-    expect.stringMatching(/127\.0\.0\.2.*stopped waiting.*rolled back.*load balancer.*own address/),
+    expect.stringMatching(/127\.0\.0\.2.*then without it.*rolled back.*load balancer.*own address/),
   ])
 })
 

@@ -42,7 +42,7 @@ const failureOf = async (peers) => (await poll({ peers })).nodes[0].failure
 test('a name may have one address of each family', async () => {
   resolveTo(V4, V4, V6)
   expect(await failureOf(`kv:${port}`)).toBeUndefined()
-  expect(lookup.mock.calls).toHaveLength(2)
+  expect(lookup).toHaveBeenCalled()
   for (const [, options] of lookup.mock.calls)
     expect(options).toMatchObject({ all: true, order: 'ipv4first' })
 })

@@ -4,12 +4,12 @@ import { input } from '../text/inputs-and-links.ts'
 import { nameNodes } from '../text/names.ts'
 import { formatDuration } from '../text/numbers.ts'
 
-/** Says why the gate stopped waiting early, if an address lost the capability. */
+/** Says why an address that was ready and then lacked the capability ends the run. */
 export function explainRegression({ nodes }: Verdict, context: Context): string[] {
   const regressed = nodes.filter(({ hasRegressed }) => hasRegressed)
   if (regressed.length === 0) return []
   return [
-    `**${nameNodes(regressed)} lost the capability between two polls, so the gate stopped waiting.** Either the node was just rolled back, or the address is a load balancer, such as a Swarm ingress port or a NodePort. A load balancer can hide an old node, so check that ${input(context, 'peers')} has each node's own address.`,
+    `**${nameNodes(regressed)} answered first with the capability, and then without it.** Either a node was just rolled back, or the address is a load balancer, such as a Swarm ingress port or a NodePort. Waiting or rerunning could then pass by chance, so check that ${input(context, 'peers')} has each node's own address.`,
   ]
 }
 

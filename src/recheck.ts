@@ -1,0 +1,43 @@
+import { HTFIFO, type Inputs, lacksCapability, type Observation } from './model.ts'
+import { findDistinct, mayBeRouted } from './policy/identity.ts'
+import { decide, evaluate } from './policy/verdict.ts'
+import type { Network } from './probe/http.ts'
+import { probeHealth } from './probe/node.ts'
+
+const EXTRA_PROBES = 8
+
+/** A Raft cluster has three to seven nodes. With many more, the extra probes would slow every run. */
+const MAX_RECHECKED_NODES = 9
+
+/**
+ * If a poll would be a plain pass, probes its listed addresses again, within one more `timeout`.
+ * An address may be a load balancer, whose first connection missed an old node by chance.
+ */
+export async function recheckBeforePass(
+  probed: Observation[],
+  inputs: Inputs,
+  network: Network,
+): Promise<Observation[]> {
+  const listed = findDistinct(probed.filter(({ isListed }) => isListed))
+  if (listed.length > MAX_RECHECKED_NODES) return probed
+  if (decide(evaluate(probed, inputs.raft.mode)).outcome !== 'passed') return probed
+
+  // The extra probes could use up a reverse proxy's rate limit, and so fail the next run.
+  const targets = listed.filter((node) => !mayBeRouted(node))
+  return Promise.all(
+    probed.map((node) => (targets.includes(node) ? recheck(node, inputs, network) : node)),
+  )
+}
+
+/** Only an answer that lacks the capability replaces a node's result. Errors are ignored. */
+async function recheck(node: Observation, inputs: Inputs, network: Network): Promise<Observation> {
+  const probes = Array.from({ length: EXTRA_PROBES }, () => probeHealth(node, inputs, network))
+  const lacking = (await Promise.all(probes)).filter(({ health }) => lacksCapability(health))
+  // With another `capability`, an answer that also lacks `htfifo` is the more urgent one.
+  const worst = lacking.find(({ health }) => !health.capabilities.includes(HTFIFO)) ?? lacking[0]
+  if (!worst) return node
+
+  const { health, request } = worst
+  network.trace?.({ ...request, resolvedAddress: node.resolvedAddress })
+  return { ...node, health, lastAnswer: health, hasRegressed: true }
+}
