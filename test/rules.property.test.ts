@@ -14,8 +14,14 @@ const forAllRuns = forAll(scenarios, simulate)
 const answers = ({ state }) => HEALTH[state][0] === 200 && state !== 'otherService'
 const advertises = (node, capability) =>
   answers(node) && HEALTH[node.state][1].includes(`"${capability}"`)
-const isReady = (node, { capability }) =>
+const lacks = (node, capability) => answers(node) && !advertises(node, capability)
+const startsReady = (node, { capability }) =>
   advertises(node, capability) && !node.state.startsWith('unhealthy')
+const failedRechecks = (node, { capability }) =>
+  node.rechecks.filter((one) => lacks(one, capability))
+const isReady = (node, inputs) =>
+  startsReady(node, inputs) && failedRechecks(node, inputs).length === 0
+const wasProbed = (node) => node?.probedNames.size > 0
 
 /** The true state of each required node, in the last poll. */
 const requiredNodes = ({ polls, verdict }) =>
@@ -23,21 +29,22 @@ const requiredNodes = ({ polls, verdict }) =>
 
 /** A node's state in the last poll in which it answered a probe. */
 const lastAnswerOf = ({ name }, { polls }) =>
-  polls.flat().findLast((node) => node.name === name && node.wasProbed && answers(node))
+  polls.flat().findLast((node) => node.name === name && wasProbed(node) && answers(node))
 
-/** The required nodes of a poll that were ready in the one before, and now lack the capability. */
+/** The required nodes of a poll that were ready, in it or in the one before, and now lack the capability. */
 const regressedNodes = ({ polls, inputs }, index) =>
   polls[index].filter((node, at) => {
     const before = polls[index - 1]?.[at]
-    const wasReady = before?.wasProbed && isReady(before, inputs)
-    return wasReady && node.isRequired && answers(node) && !advertises(node, inputs.capability)
+    const wasReady = wasProbed(before) && isReady(before, inputs)
+    const hasChanged = wasReady && node.isRequired && lacks(node, inputs.capability)
+    return hasChanged || failedRechecks(node, inputs).length > 0
   })
 
 /** The required nodes that lack `htfifo`, or did when they last answered. */
 const oldNodes = (run) =>
   requiredNodes(run).filter((node) => {
     const last = lastAnswerOf(node, run)
-    return last && !advertises(last, 'htfifo')
+    return last && [last, ...failedRechecks(last, run.inputs)].some((one) => lacks(one, 'htfifo'))
   })
 
 /** Whether listed nodes of both clusters have reported their members, under names that resolve. */
@@ -68,6 +75,25 @@ test('a plain pass means that every listed node and every reported member is rea
     )
     const required = [...listed, ...reported, ...requiredNodes(run)]
     expect(required.filter((node) => !isReady(node, run.inputs))).toEqual([])
+  }))
+
+test('an old node behind a round-robin load balancer never gets a plain pass', () =>
+  forAllRuns(({ scenario, polls, inputs, verdict }, given) => {
+    const backends = polls.at(-1).flatMap((node) => (node.isListed ? node.backendStates : []))
+    given(
+      scenario.balancer === 'round-robin' &&
+        backends.some((state) => lacks({ state }, inputs.capability)),
+    )
+    expect(verdict.outcome).not.toBe('passed')
+  }))
+
+test('only a listed node gets extra probes, and only in a last poll in which every node was ready', () =>
+  forAllRuns((run, given) => {
+    const rechecked = run.polls.flat().filter(({ rechecks }) => rechecks.length > 0)
+    given(rechecked.length > 0)
+    expect(rechecked).toEqual(run.polls.at(-1).filter(({ isListed }) => isListed))
+    expect(rechecked.map(({ rechecks }) => rechecks.length)).toEqual(rechecked.map(() => 8))
+    expect(requiredNodes(run).filter((node) => !startsReady(node, run.inputs))).toEqual([])
   }))
 
 test('a pass that relies on `queues` has each confirmed in that poll, one cluster, and no node last seen not ready', () =>
@@ -108,7 +134,7 @@ test('no other run warns about message loss', () =>
   forAllRuns((run, given) => {
     const hasSeenOldNode = run.polls
       .flat()
-      .some((node) => answers(node) && !advertises(node, 'htfifo'))
+      .some(({ ownState }) => lacks({ state: ownState }, 'htfifo'))
     given(run.verdict.outcome !== 'failed' || !hasSeenOldNode)
     expect([...run.report.advice, ...run.report.warnings].filter(isLossWarning)).toEqual([])
   }))
@@ -133,7 +159,7 @@ test('no item advises an upgrade if a node is down or unhealthy, or may be split
     expect(advice.join()).not.toMatch(OFFERS_UPGRADE)
   }))
 
-test('the run ends in failure when an address is ready in one poll and lacks the capability in the next', () =>
+test('the run ends in failure when an address is ready and then lacks the capability', () =>
   forAllRuns((run, given) => {
     const index = run.polls.findIndex((_, n) => regressedNodes(run, n).length > 0)
     given(index >= 0)
@@ -160,12 +186,13 @@ test('a hotfix passes in the first poll if the queues exist and a minority is do
   forAllRuns(async ({ scenario }, given) => {
     given(scenario.nodes.length > 2 && scenario.memberHosts !== 'container')
     const lookups = scenario.nodes.map((_, n) => [n, 0, 'election'])
-    const poll = { states: [[1, 'refused']], closedRaftPorts: [], lookups }
+    const poll = { ...scenario.polls[0], states: [[1, 'refused']], closedRaftPorts: [], lookups }
     const { verdict, polls } = await simulate({
       ...scenario,
       nodes: scenario.nodes.map((node) => ({ ...node, isListed: true, isRebuilt: false })),
       secondClusterFrom: 7,
       raftPort: '',
+      balancer: 'none',
       queues: ['a.fifo', 'b.fifo'],
       polls: [poll, poll],
     })

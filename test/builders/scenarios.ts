@@ -50,6 +50,8 @@ const lookup = fc.constantFrom('election', ...Object.keys(LOOKUPS))
 /** What differs in one poll from a cluster whose nodes are ready and whose queues exist. */
 const poll = fc.record({
   states: fc.array(fc.tuple(index, fc.constantFrom(...Object.keys(HEALTH))), { maxLength: 3 }),
+  /** The random choices of the load balancers. */
+  picks: fc.array(fc.nat(6), { minLength: 16, maxLength: 16 }),
   closedRaftPorts: fc.array(index, { maxLength: 2 }),
   lookups: fc.array(fc.tuple(index, fc.nat(1), lookup), { maxLength: 3 }),
 })
@@ -63,6 +65,8 @@ const anyScenario = fc.record({
   memberHosts: fc.constantFrom('name', 'address', 'container'),
   network: usually('10.0.0', '127.0.0'),
   areRaftPortsOpen: fc.boolean(),
+  /** Whether each node's SQS address is really a load balancer for its whole cluster. */
+  balancer: usually('none', 'round-robin', 'round-robin', 'random'),
   raftPort: usually('', '50051', 'none'),
   capability: usually('htfifo', 'next'),
   queues: fc.constantFrom([], ['a.fifo'], ['a.fifo', 'b.fifo']),

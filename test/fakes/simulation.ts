@@ -71,8 +71,8 @@ export const findNode = (nodes, { url }) =>
   nodes.find(({ name, address }) => [name, `alias-${name}`, address].includes(url.hostname))
 
 /** The truth about each node during one poll. The run adds which requests reached it. */
-function describeNodes(scenario, { states, closedRaftPorts, lookups }) {
-  const { secondClusterFrom, memberHosts, network, areRaftPortsOpen, raftPort } = scenario
+function describeNodes(scenario, { states, closedRaftPorts, lookups, picks }) {
+  const { balancer, secondClusterFrom, memberHosts, network, areRaftPortsOpen, raftPort } = scenario
   const nodes = scenario.nodes.map((node, n) => {
     const isThis = (index) => index % scenario.nodes.length === n
     const state = states.find(([index]) => isThis(index))?.[1] ?? 'ready'
@@ -84,7 +84,9 @@ function describeNodes(scenario, { states, closedRaftPorts, lookups }) {
       name: `kv${n}`,
       address: `${network}.${n + 1}`,
       container: `c${n}`,
-      state,
+      ownState: state,
+      probedNames: new Set(),
+      rechecks: [],
       isRaftPortOpen:
         areRaftPortsOpen &&
         raftPort !== 'none' &&
@@ -97,10 +99,15 @@ function describeNodes(scenario, { states, closedRaftPorts, lookups }) {
       ),
     }
   })
-  for (const node of nodes) {
-    const members = node.isRebuilt
-      ? [node]
-      : nodes.filter(({ cluster }) => cluster === node.cluster)
+  for (const [n, node] of nodes.entries()) {
+    const cluster = nodes.filter(({ cluster }) => cluster === node.cluster)
+    const backends = balancer === 'none' ? [node] : cluster
+    const pick = (turn) => (balancer === 'random' ? picks[n + turn] : picks[n] + turn)
+    node.backendStates = backends.map(({ ownState }) => ownState)
+    node.stateAt = (turn) => node.backendStates[pick(turn) % backends.length]
+    node.state = node.stateAt(0)
+
+    const members = node.isRebuilt ? [node] : cluster
     node.members = node.isRaftPortOpen
       ? members.map((member) => ({ id: member.id, host: member[memberHosts] }))
       : []
@@ -117,16 +124,20 @@ const connect = (target) => ({
   async send({ body }) {
     const node = findNode(current, target)
     if (!node) throw new ProbeError({ code: 'dns-error' })
-    const answer = body ? lookUp(node, body) : probe(node)
+    const answer = body ? lookUp(node, body) : probe(node, target.url.hostname)
     if (!Array.isArray(answer)) throw new ProbeError(answer)
     return { statusCode: answer[0], body: Buffer.from(answer[1]) }
   },
   close: () => undefined,
 })
 
-function probe(node) {
-  node.wasProbed = true
-  return HEALTH[node.state]
+/** The first probe of each of a node's names gets its `state`. Any further one is a recheck. */
+function probe(node, name) {
+  const isFirst = !node.probedNames.has(name)
+  node.probedNames.add(name)
+  if (isFirst) return HEALTH[node.state]
+  node.rechecks.push({ state: node.stateAt(node.rechecks.length + 1) })
+  return HEALTH[node.rechecks.at(-1).state]
 }
 
 function lookUp(node, body) {
