@@ -4048,7 +4048,7 @@ class ProbeError extends Error {
 const PATTERNS = [
     [/ECONNREFUSED/, 'refused'],
     [/ECONNRESET|EPIPE|UND_ERR_SOCKET/, 'reset'],
-    [/EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'connect-failed'],
+    [/EHOSTDOWN|EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'connect-failed'],
     [/connect (EPERM|EACCES|EINVAL|EADDRNOTAVAIL)/, 'connect-blocked'],
     [/ENOTFOUND|EAI_AGAIN/, 'dns-error'],
     [/wrong.version/i, 'expects-http'],

@@ -5,6 +5,7 @@ import { classifyError } from '../../src/probe/errors.ts'
 test.each([
   ['EAI_AGAIN', 'dns-error'],
   ['EHOSTUNREACH', 'connect-failed'],
+  ['EHOSTDOWN', 'connect-failed'],
   ['ENETUNREACH', 'connect-failed'],
   ['ETIMEDOUT', 'connect-failed'],
   ['EPIPE', 'reset'],
