@@ -4054,7 +4054,10 @@ const PATTERNS = [
     [/wrong.version/i, 'expects-http'],
     [/SSL routines/, 'tls-failed'],
     [/HPE_/, 'not-http'],
-    [/CERT|UNABLE_TO/, 'bad-certificate'],
+    [
+        /CERT|CRL|UNABLE_TO|INVALID_(CA|PURPOSE)|PATH_LENGTH|HOSTNAME_MISMATCH|UNSPECIFIED/,
+        'bad-certificate',
+    ],
 ];
 function classifyError(error) {
     if (error instanceof ProbeError)
@@ -4912,7 +4915,7 @@ const REMEDIATIONS = {
     'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
     'not-http': (context, nodes) => `It may be the Raft port. ${useSqsPort(context, nodes)}`,
     'tls-failed': (context) => `elastickv has no TLS, so check that the reverse proxy at that address serves this hostname, and requires no client certificate. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`,
-    'bad-certificate': (context) => `If a private CA signed it, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of the CA certificate. Otherwise, check that the certificate is still valid and covers the name in ${peers(context)}.`,
+    'bad-certificate': (context) => `If the issuer is an untrusted private CA, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of its certificate. Otherwise, check the name in ${peers(context)}, and if that is right, reissue the certificate.`,
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
     'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. Exempting \`POST /\` too would expose the SQS API, unless elastickv requires authentication.`,

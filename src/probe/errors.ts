@@ -21,7 +21,11 @@ const PATTERNS: [RegExp, NodeFailureCode][] = [
   [/wrong.version/i, 'expects-http'],
   [/SSL routines/, 'tls-failed'],
   [/HPE_/, 'not-http'],
-  [/CERT|UNABLE_TO/, 'bad-certificate'],
+  // All of Node.js's X.509 error codes. It reports any other reason, such as a weak key, as UNSPECIFIED.
+  [
+    /CERT|CRL|UNABLE_TO|INVALID_(CA|PURPOSE)|PATH_LENGTH|HOSTNAME_MISMATCH|UNSPECIFIED/,
+    'bad-certificate',
+  ],
 ]
 
 /** Maps any network error to a failure. */

@@ -11,6 +11,10 @@ test.each([
   ['EPIPE', 'reset'],
   ['UNABLE_TO_VERIFY_LEAF_SIGNATURE', 'bad-certificate'],
   ['CERT_HAS_EXPIRED', 'bad-certificate'],
+  ['INVALID_CA', 'bad-certificate'],
+  ['PATH_LENGTH_EXCEEDED', 'bad-certificate'],
+  ['CRL_HAS_EXPIRED', 'bad-certificate'],
+  ['HOSTNAME_MISMATCH', 'bad-certificate'],
   ['EMFILE', 'request-failed'],
 ])('%s is %s, even when wrapped', (errorCode, code) => {
   const error = Object.assign(new Error('details'), { code: errorCode })

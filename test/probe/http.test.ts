@@ -3,7 +3,8 @@ import http from 'node:http'
 import http2 from 'node:http2'
 import https from 'node:https'
 import net from 'node:net'
-import { expect, test } from 'vitest'
+import tls from 'node:tls'
+import { expect, onTestFinished, test } from 'vitest'
 import { createCertificate } from '../builders/certificate.ts'
 import { listen } from '../fakes/listen.ts'
 import { multiHostTest } from '../helpers/multi-host.ts'
@@ -72,6 +73,22 @@ test.concurrent.each([
   const port = await listen(http.createServer(listener))
   expect(await probe(`127.0.0.1:${port}`, '500ms')).toEqual(['timeout', 'response-timeout'])
 })
+
+test.each([
+  ['purpose', '-newkey ed25519 -addext extendedKeyUsage=clientAuth'],
+  ['key too weak', '-newkey rsa:768'],
+])(
+  'a trusted certificate that fails with "%s" is reported as rejected',
+  async (reason, options) => {
+    const certificate = createCertificate(`${options} -addext subjectAltName=IP:127.0.0.1`)
+    const trusted = tls.getCACertificates()
+    tls.setDefaultCACertificates([certificate.cert])
+    onTestFinished(() => tls.setDefaultCACertificates(trusted))
+    const server = https.createServer({ ...certificate, ciphers: 'DEFAULT@SECLEVEL=0' })
+    const [{ failure }] = (await poll({ peers: `https://127.0.0.1:${await listen(server)}` })).nodes
+    expect(failure).toEqual({ code: 'bad-certificate', error: expect.stringContaining(reason) })
+  },
+)
 
 test('a TLS alert is reported by its reason alone', async () => {
   const HANDSHAKE_FAILURE = Buffer.of(21, 3, 3, 0, 2, 2, 40)
