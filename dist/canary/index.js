@@ -27167,7 +27167,8 @@ async function runSteps(nodes, inputs, { leaderDeadline, deletionRetryMs, signal
     const [first] = clients;
     const messages = (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .createMessages */ .RY)(partitions);
     const cleanUp = () => (0,_cleanup_js__WEBPACK_IMPORTED_MODULE_1__/* .deleteQueue */ .j)(nodes, inputs, deletionRetryMs);
-    await (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .waitForLeader */ .qT)(first, leaderDeadline);
+    for (const client of clients)
+        await (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .waitForLeader */ .qT)(client, leaderDeadline);
     if (await run('cleanup', cleanUp))
         return { steps, queue: 'not-created', isCanceled: signal.aborted };
     const failure = (await run('create', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .createQueue */ .y0)(first, partitions))) ??

@@ -4,7 +4,7 @@ import { CANARY_TAG } from './cleanup.ts'
 import type { QueueClient } from './client.ts'
 import { StepError } from './model.ts'
 
-/** Waits for the cluster to elect a leader, as it must right after an upgrade, until the deadline. */
+/** Waits until a node knows the leader, or until the deadline. After a restart, that takes seconds. */
 export async function waitForLeader({ sqs }: QueueClient, endsAt: number): Promise<void> {
   while (performance.now() < endsAt) {
     try {

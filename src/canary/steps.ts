@@ -22,7 +22,7 @@ import {
 
 /** How a run is timed, canceled and observed. */
 export interface RunOptions {
-  /** The `performance.now()` until which to wait for a leader before creating the queue. */
+  /** The `performance.now()` until which to wait for every node to know the leader. */
   leaderDeadline: number
   /** How long to retry deleting the queue. */
   deletionRetryMs: number
@@ -53,7 +53,7 @@ export async function runSteps(
   const messages = createMessages(partitions)
   const cleanUp = () => deleteQueue(nodes, inputs, deletionRetryMs)
 
-  await waitForLeader(first, leaderDeadline)
+  for (const client of clients) await waitForLeader(client, leaderDeadline)
   if (await run('cleanup', cleanUp))
     return { steps, queue: 'not-created', isCanceled: signal.aborted }
 

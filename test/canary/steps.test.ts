@@ -153,6 +153,21 @@ test.concurrent('a signal that arrives just after the last response still cancel
   expect([isProven(result), result.queue]).toEqual([false, 'deleted'])
 })
 
+test.concurrent.each(['n1', 'n3'])(
+  'the canary waits until %s knows the leader',
+  async (restarted) => {
+    let rejections = 4 // More than the cleanup would use up.
+    const cluster = await start({
+      before: (_, node) =>
+        node === restarted && rejections-- > 0 && 'no raft leader currently available',
+    })
+    expect(await run(cluster, { leaderDeadline: Infinity })).toEqual({
+      failures: [],
+      queue: 'deleted',
+    })
+  },
+)
+
 test.concurrent('the canary creates no queue if the run is canceled while waiting for a leader', async () => {
   const controller = new AbortController()
   const calls = new Set<string>()
