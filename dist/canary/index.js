@@ -31280,9 +31280,9 @@ const nowDown = (earlier) => ({
 /* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5867);
 /* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6197);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(1335);
-/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2087);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(2087);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(8472);
 /* harmony import */ var _lookup_remediations_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7072);
 /* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(9879);
@@ -31331,13 +31331,20 @@ function warnAboutQueues(verdict, context) {
         return [
             `The release can proceed because everything in ${option} already exists: ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameQueues */ .OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
         ];
-    const rejected = verdict.queues.find(_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .isRejected */ .TK);
-    if (verdict.outcome === 'failed' || !rejected || verdict.queues.some(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isDefinite */ .Nc))
+    if (verdict.outcome === 'failed')
         return [];
-    return [
-        `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
-    ];
+    const blocksHotfix = `if a node were down, ${option} would not let a hotfix through`;
+    const ordinary = verdict.queues.filter(({ state }) => state === 'not-partitioned');
+    if (ordinary.length > 0)
+        return [
+            `**${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameQueues */ .OV)(ordinary)} ${ordinary.length === 1 ? 'is' : 'are'} not partitioned, so ${blocksHotfix}.** ${adviseOnOrdinaryQueue(context)}`,
+        ];
+    const rejected = verdict.queues.find(_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .isRejected */ .TK);
+    if (!rejected || verdict.queues.some(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isDefinite */ .Nc))
+        return [];
+    return [`**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .upperFirst */ .Zb)(blocksHotfix)}.** ${explainLookup(rejected, verdict, context)}`];
 }
+const adviseOnOrdinaryQueue = (context) => `If a queue used to be partitioned, messages may be stranded in it, so don't delete or purge it. If it isn't meant to be partitioned, remove it from ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__/* .input */ .hF)(context, 'queues')}. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__/* .runbook */ .l7)(context, 'a-queue-is-not-partitioned')}`;
 function explainQueues(verdict, context) {
     if (!(0,_policy_verdict_js__WEBPACK_IMPORTED_MODULE_3__/* .hasOnlyOutages */ .H_)(verdict) || verdict.queues.length === 0)
         return [];
@@ -31355,7 +31362,7 @@ function explainQueues(verdict, context) {
         if (state === 'missing')
             return `**${names} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${option}.`;
         if (state === 'not-partitioned')
-            return `**${names} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${option}.`;
+            return `**${names} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. ${adviseOnOrdinaryQueue(context)}`;
         return `**Could not confirm that ${names} ${isOne ? 'exists' : 'exist'}.** ${rule} ${explainLookup(queues[0], verdict, context)}`;
     });
 }
@@ -31364,8 +31371,8 @@ function describeLookupFailure({ node, failure }) {
     if (!node || !failure)
         return '';
     const reason = failure.statusCode
-        ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_9__/* .untrusted */ .bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
-        : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_10__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .describeFailure */ .Ic)(failure));
+        ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_10__/* .untrusted */ .bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
+        : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .describeFailure */ .Ic)(failure));
     return `The lookup on ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNode */ .et)(node)} failed: ${reason}.`;
 }
 
@@ -31479,6 +31486,7 @@ const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
     'a-raft-port-does-not-answer',
     'a-node-is-not-in-the-cluster',
     'elastickv-refuses-to-create-the-queue',
+    'a-queue-is-not-partitioned',
     'a-queue-loses-or-repeats-messages',
 ]));
 const runbook = ({ docsUrl }, section) => `[Runbook](${docsUrl}/RUNBOOK.md#${section})`;

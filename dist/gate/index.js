@@ -5094,13 +5094,20 @@ function warnAboutQueues(verdict, context) {
         return [
             `The release can proceed because everything in ${option} already exists: ${(0,text_names/* nameQueues */.OV)(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
         ];
-    const rejected = verdict.queues.find(queue_answers/* isRejected */.TK);
-    if (verdict.outcome === 'failed' || !rejected || verdict.queues.some(model/* isDefinite */.Nc))
+    if (verdict.outcome === 'failed')
         return [];
-    return [
-        `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
-    ];
+    const blocksHotfix = `if a node were down, ${option} would not let a hotfix through`;
+    const ordinary = verdict.queues.filter(({ state }) => state === 'not-partitioned');
+    if (ordinary.length > 0)
+        return [
+            `**${(0,text_names/* nameQueues */.OV)(ordinary)} ${ordinary.length === 1 ? 'is' : 'are'} not partitioned, so ${blocksHotfix}.** ${adviseOnOrdinaryQueue(context)}`,
+        ];
+    const rejected = verdict.queues.find(queue_answers/* isRejected */.TK);
+    if (!rejected || verdict.queues.some(model/* isDefinite */.Nc))
+        return [];
+    return [`**${(0,english/* upperFirst */.Zb)(blocksHotfix)}.** ${explainLookup(rejected, verdict, context)}`];
 }
+const adviseOnOrdinaryQueue = (context) => `If a queue used to be partitioned, messages may be stranded in it, so don't delete or purge it. If it isn't meant to be partitioned, remove it from ${(0,inputs_and_links/* input */.hF)(context, 'queues')}. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-queue-is-not-partitioned')}`;
 function explainQueues(verdict, context) {
     if (!(0,policy_verdict/* hasOnlyOutages */.H_)(verdict) || verdict.queues.length === 0)
         return [];
@@ -5118,7 +5125,7 @@ function explainQueues(verdict, context) {
         if (state === 'missing')
             return `**${names} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${option}.`;
         if (state === 'not-partitioned')
-            return `**${names} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${option}.`;
+            return `**${names} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. ${adviseOnOrdinaryQueue(context)}`;
         return `**Could not confirm that ${names} ${isOne ? 'exists' : 'exist'}.** ${rule} ${explainLookup(queues[0], verdict, context)}`;
     });
 }
@@ -5242,6 +5249,7 @@ const RUNBOOK_SECTIONS = (/* unused pure expression or super */ null && ([
     'a-raft-port-does-not-answer',
     'a-node-is-not-in-the-cluster',
     'elastickv-refuses-to-create-the-queue',
+    'a-queue-is-not-partitioned',
     'a-queue-loses-or-repeats-messages',
 ]));
 const runbook = ({ docsUrl }, section) => `[Runbook](${docsUrl}/RUNBOOK.md#${section})`;

@@ -27,10 +27,27 @@ test('one line tells the queues that exist from a typo', async () => {
   expect(await check(['ready', 'ready'], {}, { queues })).toMatchObject({
     outcome: 'passed',
     notes: [expect.stringMatching(/orders.*bills.* exist .*odrers.*n't exist.*single.*n't part/)],
-    warnings: [],
     advice: [],
   })
 })
+
+test.each([
+  [
+    'single.fifo',
+    [
+      expect.stringMatching(
+        /^\*\*`single.fifo` is not.*hotfix.*stranded.*#a-queue-is-not-partitioned/,
+      ),
+    ],
+  ],
+  ['new.fifo', []],
+])(
+  'a pass warns about a queue without partitions, but not a new one: %s',
+  async (queue, warnings) => {
+    const result = await check(['ready', 'ready'], {}, { queues: `orders.fifo, ${queue}` })
+    expect(result).toMatchObject({ outcome: 'passed', warnings })
+  },
+)
 
 test.each([
   [{ n1: WRONG_KEY, n2: NO_LEADER }, /hotfix.*unknown access key.*access-key-id/],

@@ -9,8 +9,8 @@ import { findOldNodes } from '../../policy/message-loss.ts'
 import { isRejected } from '../../policy/queue-answers.ts'
 import { hasOnlyOutages, isExcusable } from '../../policy/verdict.ts'
 import { groupBy } from '../group-by.ts'
-import { lowerFirst } from '../text/english.ts'
-import { input } from '../text/inputs-and-links.ts'
+import { lowerFirst, upperFirst } from '../text/english.ts'
+import { input, runbook } from '../text/inputs-and-links.ts'
 import { untrusted } from '../text/markdown.ts'
 import { nameNode, nameQueues } from '../text/names.ts'
 import { adviseOnLookup } from './lookup-remediations.ts'
@@ -60,12 +60,21 @@ export function warnAboutQueues(verdict: Verdict, context: Context): string[] {
     return [
       `The release can proceed because everything in ${option} already exists: ${nameQueues(verdict.queues)}. Until all nodes are ready, don't restart another node or create another partitioned queue. Deleting and recreating a queue counts as creating it, and the gate can't detect that.`,
     ]
+  if (verdict.outcome === 'failed') return []
+
+  const blocksHotfix = `if a node were down, ${option} would not let a hotfix through`
+  const ordinary = verdict.queues.filter(({ state }) => state === 'not-partitioned')
+  if (ordinary.length > 0)
+    return [
+      `**${nameQueues(ordinary)} ${ordinary.length === 1 ? 'is' : 'are'} not partitioned, so ${blocksHotfix}.** ${adviseOnOrdinaryQueue(context)}`,
+    ]
   const rejected = verdict.queues.find(isRejected)
-  if (verdict.outcome === 'failed' || !rejected || verdict.queues.some(isDefinite)) return []
-  return [
-    `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
-  ]
+  if (!rejected || verdict.queues.some(isDefinite)) return []
+  return [`**${upperFirst(blocksHotfix)}.** ${explainLookup(rejected, verdict, context)}`]
 }
+
+const adviseOnOrdinaryQueue = (context: Context): string =>
+  `If a queue used to be partitioned, messages may be stranded in it, so don't delete or purge it. If it isn't meant to be partitioned, remove it from ${input(context, 'queues')}. ${runbook(context, 'a-queue-is-not-partitioned')}`
 
 /** Explains why `queues` did not let the gate pass despite an outage, in one item per reason. */
 export function explainQueues(verdict: Verdict, context: Context): string[] {
@@ -84,7 +93,7 @@ export function explainQueues(verdict: Verdict, context: Context): string[] {
     if (state === 'missing')
       return `**${names} ${isOne ? 'does' : 'do'} not exist yet.** ${rule} Don't create a partitioned queue until all nodes are ready. If you expected it to exist, check the spelling in ${option}.`
     if (state === 'not-partitioned')
-      return `**${names} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. Otherwise, list only partitioned queues in ${option}.`
+      return `**${names} ${isOne ? 'is' : 'are'} not partitioned.** ${rule} If the release will recreate a queue with partitions, wait until all nodes are ready. ${adviseOnOrdinaryQueue(context)}`
     return `**Could not confirm that ${names} ${isOne ? 'exists' : 'exist'}.** ${rule} ${explainLookup(queues[0], verdict, context)}`
   })
 }

@@ -20,6 +20,7 @@ export const RUNBOOK_SECTIONS = [
   'a-raft-port-does-not-answer',
   'a-node-is-not-in-the-cluster',
   'elastickv-refuses-to-create-the-queue',
+  'a-queue-is-not-partitioned',
   'a-queue-loses-or-repeats-messages',
 ] as const
 
