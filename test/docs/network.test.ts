@@ -9,14 +9,20 @@ const [, yaml] = /^## SSH tunnels$.*?^```yaml$(.*?)^```$/ms.exec(
   readFileSync('docs/network.md', 'utf8'),
 )
 // Nothing listens on these ports, whereas a developer's machine may well use 9001.
-const run = parse(yaml)[0].run.replace('port=9001', 'port=1')
+const [step] = parse(yaml)
+const run = step.run.replace('port=9001', 'port=1')
+
+test('the step that opens SSH tunnels runs in bash, which its port check needs', () => {
+  expect(step.shell).toBe('bash')
+})
 
 // OpenSSH's own messages. A server's login banner goes to the same log.
 test.each([
   ['continues', 'ssh: connect to host kv02.internal port 22: Connection refused'],
   ['continues', 'ssh: connect to host kv02.internal port 22: Connection timed out'],
   ['continues', 'ssh: connect to host kv02.internal port 22: No route to host'],
-  ['continues', 'channel 0: open failed: connect failed: Connection refused'], // With -J.
+  ['continues', 'ssh: connect to host kv02.internal port 22: Host is down'], // macOS
+  ['continues', 'channel 0: open failed: connect failed: Connection refused'], // Through a bastion host.
   ['continues', 'Connection timed out during banner exchange'],
   ['fails', 'deploy@kv02.internal: Permission denied (publickey).'],
   ['fails', 'Idle sessions are timed out. deploy@kv02.internal: Permission denied (publickey).'],
