@@ -9,7 +9,7 @@ permissions:
   contents: read
 
 jobs:
-  no-old-elastickv-image: # Don't add `if`: a skipped job counts as passed.
+  no-old-elastickv-image: # Don't add `if` or `needs`: either can skip it, which counts as passed.
     runs-on: ubuntu-latest # Never self-hosted: the pull request chooses what runs.
     timeout-minutes: 10
     steps:

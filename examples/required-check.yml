@@ -15,7 +15,7 @@ env:
   QUEUE_PATHS: queues infra/queues.tf
 
 jobs:
-  no-new-queues-on-old-nodes: # Don't add `if`: a skipped job counts as passed.
+  no-new-queues-on-old-nodes: # Don't add `if` or `needs`: either can skip it, which counts as passed.
     runs-on: self-hosted # Must reach port 9324 on every node.
     timeout-minutes: 15
     steps:
