@@ -4644,8 +4644,8 @@ const CLUSTER_MESSAGES = {
     },
     'discovery-incomplete': {
         problem: () => 'discovery kept finding new members',
-        detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_WAVES */ .Wq} waves of probes: ${members}`,
-        remediation: (context) => `Add the discovered members to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} so that all are probed in the first wave.`,
+        detail: (members) => `Still unprobed after the limit of ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_WAVES */ .Wq - 1} rounds of discovery: ${members}`,
+        remediation: (context) => `Add the discovered members to ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .input */ .hF)(context, 'peers')} so that the gate doesn't have to discover them.`,
     },
     'too-many-nodes': {
         problem: () => `the cluster exceeds the limit of ${(0,_text_numbers_js__WEBPACK_IMPORTED_MODULE_2__/* .formatCount */ .B4)(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_NODES */ .nm)} nodes`,
@@ -5114,7 +5114,7 @@ function explainQueues(verdict, context) {
     const option = (0,inputs_and_links/* input */.hF)(context, 'queues');
     if (!(0,policy_verdict/* isExcusable */.ZM)(verdict))
         return [
-            `**${option} can't excuse the outage, because ${(0,inputs_and_links/* input */.hF)(context, 'peers')} spans separate clusters.** A queue that exists in one may be missing from the other. Check each cluster separately.`,
+            `**${option} can't let a hotfix through, because ${(0,inputs_and_links/* input */.hF)(context, 'peers')} spans separate clusters.** A queue that exists in one may be missing from the other. Check each cluster separately.`,
         ];
     const rule = `The gate tolerates a node that is down only if everything in ${option} already exists as a partitioned queue.`;
     return [...(0,group_by/* groupBy */.$)(verdict.queues, ({ state }) => state)].flatMap(([state, queues]) => {

@@ -121,6 +121,6 @@ test('`queues` excuses no outage if the list spans separate clusters, and the ad
   expect([verdict.outcome, ...describeVerdict(verdict, contextOf()).advice]).toEqual([
     'failed',
     expect.stringContaining('is down'),
-    expect.stringMatching(/`queues` can't excuse.*separate clusters/),
+    expect.stringMatching(/`queues` can't let a hotfix through.*separate clusters/),
   ])
 })

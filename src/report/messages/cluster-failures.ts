@@ -36,9 +36,9 @@ export const CLUSTER_MESSAGES: Record<ClusterFailureCode, ClusterMessage> = {
   'discovery-incomplete': {
     problem: () => 'discovery kept finding new members',
     detail: (members) =>
-      `Still unprobed after the limit of ${MAX_WAVES} waves of probes: ${members}`,
+      `Still unprobed after the limit of ${MAX_WAVES - 1} rounds of discovery: ${members}`,
     remediation: (context) =>
-      `Add the discovered members to ${input(context, 'peers')} so that all are probed in the first wave.`,
+      `Add the discovered members to ${input(context, 'peers')} so that the gate doesn't have to discover them.`,
   },
   'too-many-nodes': {
     problem: () => `the cluster exceeds the limit of ${formatCount(MAX_NODES)} nodes`,

@@ -82,7 +82,7 @@ export function explainQueues(verdict: Verdict, context: Context): string[] {
   const option = input(context, 'queues')
   if (!isExcusable(verdict))
     return [
-      `**${option} can't excuse the outage, because ${input(context, 'peers')} spans separate clusters.** A queue that exists in one may be missing from the other. Check each cluster separately.`,
+      `**${option} can't let a hotfix through, because ${input(context, 'peers')} spans separate clusters.** A queue that exists in one may be missing from the other. Check each cluster separately.`,
     ]
 
   const rule = `The gate tolerates a node that is down only if everything in ${option} already exists as a partitioned queue.`
