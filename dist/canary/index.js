@@ -32059,9 +32059,9 @@ const nowDown = (earlier) => ({
 /* harmony import */ var _policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(5867);
 /* harmony import */ var _policy_verdict_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6197);
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(3767);
-/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2888);
+/* harmony import */ var _text_english_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(2888);
 /* harmony import */ var _text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__ = __nccwpck_require__(1335);
-/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_10__ = __nccwpck_require__(2087);
+/* harmony import */ var _text_markdown_js__WEBPACK_IMPORTED_MODULE_9__ = __nccwpck_require__(2087);
 /* harmony import */ var _text_names_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(8472);
 /* harmony import */ var _lookup_remediations_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(7072);
 /* harmony import */ var _node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(9879);
@@ -32112,16 +32112,17 @@ function warnAboutQueues(verdict, context) {
         ];
     if (verdict.outcome === 'failed')
         return [];
-    const blocksHotfix = `if a node were down, ${option} would not let a hotfix through`;
     const ordinary = verdict.queues.filter(({ state }) => state === 'not-partitioned');
     if (ordinary.length > 0)
         return [
-            `**${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameQueues */ .OV)(ordinary)} ${ordinary.length === 1 ? 'is' : 'are'} not partitioned, so ${blocksHotfix}.** ${adviseOnOrdinaryQueue(context)}`,
+            `**${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameQueues */ .OV)(ordinary)} ${ordinary.length === 1 ? 'is' : 'are'} not partitioned.** That would block a hotfix while a node is down. ${adviseOnOrdinaryQueue(context)}`,
         ];
     const rejected = verdict.queues.find(_policy_queue_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .isRejected */ .TK);
     if (!rejected || verdict.queues.some(_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isDefinite */ .Nc))
         return [];
-    return [`**${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .upperFirst */ .Zb)(blocksHotfix)}.** ${explainLookup(rejected, verdict, context)}`];
+    return [
+        `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
+    ];
 }
 const adviseOnOrdinaryQueue = (context) => `If a queue used to be partitioned, messages may be stranded in it, so don't delete or purge it. If it isn't meant to be partitioned, remove it from ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__/* .input */ .hF)(context, 'queues')}. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_8__/* .runbook */ .l7)(context, 'a-queue-is-not-partitioned')}`;
 function explainQueues(verdict, context) {
@@ -32150,8 +32151,8 @@ function describeLookupFailure({ node, failure }) {
     if (!node || !failure)
         return '';
     const reason = failure.statusCode
-        ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_10__/* .untrusted */ .bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
-        : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_9__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .describeFailure */ .Ic)(failure));
+        ? (0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_9__/* .untrusted */ .bp)(`HTTP ${failure.statusCode} ${failure.body ?? ''}`)
+        : (0,_text_english_js__WEBPACK_IMPORTED_MODULE_10__/* .lowerFirst */ .oZ)((0,_node_descriptions_js__WEBPACK_IMPORTED_MODULE_5__/* .describeFailure */ .Ic)(failure));
     return `The lookup on ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_7__/* .nameNode */ .et)(node)} failed: ${reason}.`;
 }
 

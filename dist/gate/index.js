@@ -5096,16 +5096,17 @@ function warnAboutQueues(verdict, context) {
         ];
     if (verdict.outcome === 'failed')
         return [];
-    const blocksHotfix = `if a node were down, ${option} would not let a hotfix through`;
     const ordinary = verdict.queues.filter(({ state }) => state === 'not-partitioned');
     if (ordinary.length > 0)
         return [
-            `**${(0,text_names/* nameQueues */.OV)(ordinary)} ${ordinary.length === 1 ? 'is' : 'are'} not partitioned, so ${blocksHotfix}.** ${adviseOnOrdinaryQueue(context)}`,
+            `**${(0,text_names/* nameQueues */.OV)(ordinary)} ${ordinary.length === 1 ? 'is' : 'are'} not partitioned.** That would block a hotfix while a node is down. ${adviseOnOrdinaryQueue(context)}`,
         ];
     const rejected = verdict.queues.find(queue_answers/* isRejected */.TK);
     if (!rejected || verdict.queues.some(model/* isDefinite */.Nc))
         return [];
-    return [`**${(0,english/* upperFirst */.Zb)(blocksHotfix)}.** ${explainLookup(rejected, verdict, context)}`];
+    return [
+        `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
+    ];
 }
 const adviseOnOrdinaryQueue = (context) => `If a queue used to be partitioned, messages may be stranded in it, so don't delete or purge it. If it isn't meant to be partitioned, remove it from ${(0,inputs_and_links/* input */.hF)(context, 'queues')}. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-queue-is-not-partitioned')}`;
 function explainQueues(verdict, context) {

@@ -9,7 +9,7 @@ import { findOldNodes } from '../../policy/message-loss.ts'
 import { isRejected } from '../../policy/queue-answers.ts'
 import { hasOnlyOutages, isExcusable } from '../../policy/verdict.ts'
 import { groupBy } from '../group-by.ts'
-import { lowerFirst, upperFirst } from '../text/english.ts'
+import { lowerFirst } from '../text/english.ts'
 import { input, runbook } from '../text/inputs-and-links.ts'
 import { untrusted } from '../text/markdown.ts'
 import { nameNode, nameQueues } from '../text/names.ts'
@@ -62,15 +62,16 @@ export function warnAboutQueues(verdict: Verdict, context: Context): string[] {
     ]
   if (verdict.outcome === 'failed') return []
 
-  const blocksHotfix = `if a node were down, ${option} would not let a hotfix through`
   const ordinary = verdict.queues.filter(({ state }) => state === 'not-partitioned')
   if (ordinary.length > 0)
     return [
-      `**${nameQueues(ordinary)} ${ordinary.length === 1 ? 'is' : 'are'} not partitioned, so ${blocksHotfix}.** ${adviseOnOrdinaryQueue(context)}`,
+      `**${nameQueues(ordinary)} ${ordinary.length === 1 ? 'is' : 'are'} not partitioned.** That would block a hotfix while a node is down. ${adviseOnOrdinaryQueue(context)}`,
     ]
   const rejected = verdict.queues.find(isRejected)
   if (!rejected || verdict.queues.some(isDefinite)) return []
-  return [`**${upperFirst(blocksHotfix)}.** ${explainLookup(rejected, verdict, context)}`]
+  return [
+    `**If a node were down, ${option} would not let a hotfix through.** ${explainLookup(rejected, verdict, context)}`,
+  ]
 }
 
 const adviseOnOrdinaryQueue = (context: Context): string =>
