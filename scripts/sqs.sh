@@ -16,7 +16,7 @@ fail() {
   exit 2
 }
 
-# Sets $nodes to the items of a list, written as for the gate's `peers`. Exits if any is invalid.
+# Sets $nodes to the items of a list, separated by commas or whitespace. Exits if any is invalid.
 read_nodes() {
   local list='' item empty_item=', *,'
   for item in "$@"; do
