@@ -74,7 +74,7 @@ function defineCommand() {
     }
     return command
         .option('--json', 'print the result as JSON, and progress on stderr')
-        .option('--verbose', 'log every request on stderr')
+        .option('--verbose', 'log requests and responses on stderr')
         .version(_model_js__WEBPACK_IMPORTED_MODULE_1__/* .VERSION */ .xv, '--version', 'print the version')
         .helpOption('-h, --help', 'print this help')
         .addHelpText('after', EPILOG)

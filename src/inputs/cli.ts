@@ -65,7 +65,7 @@ function defineCommand(): Command {
   }
   return command
     .option('--json', 'print the result as JSON, and progress on stderr')
-    .option('--verbose', 'log every request on stderr')
+    .option('--verbose', 'log requests and responses on stderr')
     .version(VERSION, '--version', 'print the version')
     .helpOption('-h, --help', 'print this help')
     .addHelpText('after', EPILOG)
