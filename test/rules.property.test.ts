@@ -44,7 +44,9 @@ const regressedNodes = ({ polls, inputs }, index) =>
 const oldNodes = (run) =>
   requiredNodes(run).filter((node) => {
     const last = lastAnswerOf(node, run)
-    return last && [last, ...failedRechecks(last, run.inputs)].some((one) => lacks(one, 'htfifo'))
+    if (!last) return false
+    const rechecks = failedRechecks(last, run.inputs)
+    return (rechecks.length > 0 ? rechecks : [last]).some((one) => lacks(one, 'htfifo'))
   })
 
 /** Whether listed nodes of both clusters have reported their members, under names that resolve. */
