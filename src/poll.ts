@@ -40,7 +40,7 @@ export async function pollCluster(
   }
 }
 
-/** Probes the listed nodes concurrently, then the members they report, and so on. */
+/** Probes the listed nodes, then the members they report. If all are ready, rechecks the former. */
 async function probeCluster(
   inputs: Inputs,
   network: Network,

@@ -34,7 +34,7 @@ export interface Connection {
 /** Creates a connection. The socket opens with the first request. */
 export type Connect = (node: ClusterNode) => Connection
 
-/** The injected transport, and a hook that sees every request. */
+/** The injected transport, and a hook that writes a request to the debug log. */
 export interface Network {
   connect: Connect
   trace?: ((request: RequestTrace) => void) | undefined
