@@ -1,5 +1,5 @@
 import { HTFIFO, type Inputs, lacksCapability, type Observation } from './model.ts'
-import { findDistinct, mayBeRouted } from './policy/identity.ts'
+import { findDistinct, hostOf, isLoopback, mayBeRouted } from './policy/identity.ts'
 import { decide, evaluate } from './policy/verdict.ts'
 import type { Network } from './probe/http.ts'
 import { probeHealth } from './probe/node.ts'
@@ -23,11 +23,18 @@ export async function recheckBeforePass(
   if (decide(evaluate(probed, inputs.raft.mode)).outcome !== 'passed') return probed
 
   // The extra probes could use up a reverse proxy's rate limit, and so fail the next run.
-  const targets = listed.filter((node) => !mayBeRouted(node))
+  const targets = listed.filter((node) => !mayBeRouted(node) && !sharesRemoteHost(node, listed))
   return Promise.all(
     probed.map((node) => (targets.includes(node) ? recheck(node, inputs, network) : node)),
   )
 }
+
+/**
+ * A host with one port per node is probably a reverse proxy. The loopback doesn't count, because
+ * each of its ports may be a tunnel to a load balancer.
+ */
+const sharesRemoteHost = (node: Observation, nodes: Observation[]): boolean =>
+  !isLoopback(node) && nodes.some((other) => other !== node && hostOf(other) === hostOf(node))
 
 /** Only an answer that lacks the capability replaces a node's result. Errors are ignored. */
 async function recheck(node: Observation, inputs: Inputs, network: Network): Promise<Observation> {

@@ -31042,9 +31042,10 @@ async function recheckBeforePass(probed, inputs, network) {
         return probed;
     if ((0,policy_verdict/* decide */.LD)((0,policy_verdict/* evaluate */._3)(probed, inputs.raft.mode)).outcome !== 'passed')
         return probed;
-    const targets = listed.filter((node) => !(0,identity/* mayBeRouted */.MP)(node));
+    const targets = listed.filter((node) => !(0,identity/* mayBeRouted */.MP)(node) && !sharesRemoteHost(node, listed));
     return Promise.all(probed.map((node) => (targets.includes(node) ? recheck(node, inputs, network) : node)));
 }
+const sharesRemoteHost = (node, nodes) => !(0,identity/* isLoopback */.U9)(node) && nodes.some((other) => other !== node && (0,identity/* hostOf */.w4)(other) === (0,identity/* hostOf */.w4)(node));
 async function recheck(node, inputs, network) {
     const probes = Array.from({ length: EXTRA_PROBES }, () => probeHealth(node, inputs, network));
     const lacking = (await Promise.all(probes)).filter(({ health }) => (0,model/* lacksCapability */.JJ)(health));

@@ -76,6 +76,10 @@ test.each([
   ['http://127.0.0.1', 1],
   ['https://127.0.0.1:9324', 1],
   ['http://127.0.0.1:9324/kv01', 1],
+  ['10.0.0.1:9401, 10.0.0.1:9402', 1 + 1],
+  ['10.0.0.1:9401, 10.0.0.1:9402, 10.0.0.2:9401', 1 + 1 + 9],
+  ['10.0.0.1:9401, https://10.0.0.1/kv02', 1 + 1],
+  ['127.0.0.1:9401, 127.0.0.1:9402', 9 + 9],
 ])('%s gets %i probes, because a reverse proxy may have a rate limit', async (peers, count) => {
   const { address, sockets } = await startBalancer()
   const url = new URL(`http://${address}/sqs_health`)
