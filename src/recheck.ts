@@ -36,15 +36,11 @@ export async function recheckBeforePass(
 const sharesRemoteHost = (node: Observation, nodes: Observation[]): boolean =>
   !isLoopback(node) && nodes.some((other) => other !== node && hostOf(other) === hostOf(node))
 
-/** Only an answer that lacks the capability replaces a node's result. Errors are ignored. */
+/** Only an answer that lacks the capability replaces a node's result. Errors are only logged. */
 async function recheck(node: Observation, inputs: Inputs, network: Network): Promise<Observation> {
   const probes = Array.from({ length: EXTRA_PROBES }, () => probeHealth(node, inputs, network))
-  const lacking = (await Promise.all(probes)).filter(({ health }) => lacksCapability(health))
+  const lacking = (await Promise.all(probes)).filter(lacksCapability)
   // With another `capability`, an answer that also lacks `htfifo` is the more urgent one.
-  const worst = lacking.find(({ health }) => !health.capabilities.includes(HTFIFO)) ?? lacking[0]
-  if (!worst) return node
-
-  const { health, request } = worst
-  network.trace?.({ ...request, resolvedAddress: node.resolvedAddress })
-  return { ...node, health, lastAnswer: health, hasRegressed: true }
+  const worst = lacking.find(({ capabilities }) => !capabilities.includes(HTFIFO)) ?? lacking[0]
+  return worst ? { ...node, health: worst, lastAnswer: worst, hasRegressed: true } : node
 }

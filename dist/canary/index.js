@@ -30861,7 +30861,10 @@ function probeNode(node, inputs, network) {
 async function probeHealth(node, inputs, network) {
     const connection = network.connect(node);
     const request = await withDeadline(inputs.timeoutMs, (deadline) => (0,http/* exchange */.cv)(connection, createHealthRequest(node), deadline).finally(connection.close));
-    return { health: parseHealth(request, inputs.capability), request };
+    const health = parseHealth(request, inputs.capability);
+    if (health.failure)
+        network.trace?.({ ...request, resolvedAddress: node.resolvedAddress });
+    return health;
 }
 
 // EXTERNAL MODULE: ./src/policy/message-loss.ts
@@ -31048,13 +31051,9 @@ async function recheckBeforePass(probed, inputs, network) {
 const sharesRemoteHost = (node, nodes) => !(0,identity/* isLoopback */.U9)(node) && nodes.some((other) => other !== node && (0,identity/* hostOf */.w4)(other) === (0,identity/* hostOf */.w4)(node));
 async function recheck(node, inputs, network) {
     const probes = Array.from({ length: EXTRA_PROBES }, () => probeHealth(node, inputs, network));
-    const lacking = (await Promise.all(probes)).filter(({ health }) => (0,model/* lacksCapability */.JJ)(health));
-    const worst = lacking.find(({ health }) => !health.capabilities.includes(model/* HTFIFO */.Jz)) ?? lacking[0];
-    if (!worst)
-        return node;
-    const { health, request } = worst;
-    network.trace?.({ ...request, resolvedAddress: node.resolvedAddress });
-    return { ...node, health, lastAnswer: health, hasRegressed: true };
+    const lacking = (await Promise.all(probes)).filter(model/* lacksCapability */.JJ);
+    const worst = lacking.find(({ capabilities }) => !capabilities.includes(model/* HTFIFO */.Jz)) ?? lacking[0];
+    return worst ? { ...node, health: worst, lastAnswer: worst, hasRegressed: true } : node;
 }
 
 ;// CONCATENATED MODULE: ./src/wait.ts

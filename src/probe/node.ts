@@ -2,7 +2,7 @@ import type { ClusterNode, Health, Inputs, ProbeResult } from '../model.ts'
 import { withDeadline } from './deadline.ts'
 import { resolveAddress } from './dns.ts'
 import { createHealthRequest, parseHealth } from './health.ts'
-import { type Exchange, exchange, type Network } from './http.ts'
+import { exchange, type Network } from './http.ts'
 import { probeMembership } from './raft/membership.ts'
 
 /** Probes a node's health endpoint and Raft ports concurrently, within `timeout`. */
@@ -33,15 +33,17 @@ export function probeNode(
   })
 }
 
-/** Probes only the health endpoint, on a new connection and within `timeout`. Logs nothing. */
+/** Repeats a health probe, on a new connection and within `timeout`. Logs it unless it is ready. */
 export async function probeHealth(
-  node: ClusterNode,
+  node: ProbeResult,
   inputs: Inputs,
   network: Network,
-): Promise<{ health: Health; request: Exchange }> {
+): Promise<Health> {
   const connection = network.connect(node)
   const request = await withDeadline(inputs.timeoutMs, (deadline) =>
     exchange(connection, createHealthRequest(node), deadline).finally(connection.close),
   )
-  return { health: parseHealth(request, inputs.capability), request }
+  const health = parseHealth(request, inputs.capability)
+  if (health.failure) network.trace?.({ ...request, resolvedAddress: node.resolvedAddress })
+  return health
 }

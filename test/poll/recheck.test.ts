@@ -9,6 +9,8 @@ import { poll, statusesOf } from '../helpers/poll.ts'
 
 const READY = (response) => response.end('{"capabilities":["htfifo","next"]}')
 const OLD = (response) => response.end('ok')
+const RESET = (response) => response.destroy()
+const THROTTLED = (response) => response.writeHead(429).end('slow down')
 
 /** Starts a load balancer that sends the nth connection to the nth backend, and the rest to a ready one. */
 async function startBalancer(...backends) {
@@ -35,7 +37,7 @@ test.each(['0s', '10m'])(
 )
 
 test.concurrent.each([
-  ['a reset', (response) => response.destroy()],
+  ['a reset', RESET],
   ['a timeout', () => undefined],
   ['HTTP 429', (response) => response.writeHead(429).end('ok')],
   ['HTTP 503', (response) => response.writeHead(503).end()],
@@ -90,15 +92,20 @@ test.each([
   expect([(await poll({ peers }, { connect })).outcome, sockets.length]).toEqual(['passed', count])
 })
 
-test('the debug log has one dissenting answer, and the latency stays as first measured', async () => {
-  const { address } = await startBalancer(READY, READY, OLD, OLD)
-  const inputs = inputsOf({ peers: address, 'raft-port': 'none', timeout: '1m' })
-  const requests = []
-  const network = { connect: connectDirectly, trace: (request) => requests.push(request) }
-  const { nodes } = await pollCluster(inputs, network, { onProbed: () => undefined })
-  expect(requests.map(({ response }) => `${response.body}`)).toEqual([
-    expect.stringContaining('htfifo'),
-    'ok',
-  ])
-  expect(nodes[0].latencyMs).toBe(requests[0].durationMs)
-})
+test.each([
+  ['passed', [RESET, THROTTLED], ['reset', 'slow down']],
+  ['failed', [OLD, OLD, THROTTLED], ['ok', 'ok', 'slow down']],
+])(
+  "a run that %s logs every extra probe that wasn't ready, and keeps the first latency",
+  async (outcome, backends, expected) => {
+    const { address } = await startBalancer(READY, READY, ...backends)
+    const inputs = inputsOf({ peers: address, 'raft-port': 'none', timeout: '1m' })
+    const requests = []
+    const network = { connect: connectDirectly, trace: (request) => requests.push(request) }
+    const verdict = await pollCluster(inputs, network, { onProbed: () => undefined })
+    const [first, ...extra] = requests
+    const logged = extra.map(({ response, failure }) => failure?.code ?? `${response.body}`)
+    expect([verdict.outcome, logged.sort()]).toEqual([outcome, expected])
+    expect(verdict.nodes[0].latencyMs).toBe(first.durationMs)
+  },
+)
