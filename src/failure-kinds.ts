@@ -21,6 +21,7 @@ const NODE_FAILURE_KINDS = {
 
   refused: 'outage',
   'all-refused': 'outage', // Every node refused, which suggests a wrong port.
+  'port-80-unreachable': 'outage', // Nothing answers there, which suggests a URL without its port.
   'sqs-port-closed': 'outage', // The Raft port still responds.
   'tunnel-refused': 'outage',
   reset: 'outage',

@@ -171,6 +171,10 @@ export interface ProbeResult extends ClusterNode {
 /** A node is ready when it advertises the capability. */
 export const isReady = ({ health }: ProbeResult): boolean => health.status === 'advertises'
 
+/** Whether the health probe got an HTTP response, from elastickv or anything else. */
+export const hasHttpResponse = ({ health }: ProbeResult): boolean =>
+  health.status !== 'timeout' && health.status !== 'unreachable'
+
 /** Whether elastickv itself answered the health probe, ready or not. */
 export const hasAnswered = (node: ProbeResult): boolean =>
   isReady(node) || kindOf(node.health.failure) === 'not-ready'

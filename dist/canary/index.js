@@ -27981,6 +27981,7 @@ const NODE_FAILURE_KINDS = {
     'down-after-not-ready': 'not-ready',
     refused: 'outage',
     'all-refused': 'outage',
+    'port-80-unreachable': 'outage',
     'sqs-port-closed': 'outage',
     'tunnel-refused': 'outage',
     reset: 'outage',
@@ -28510,6 +28511,7 @@ function exitBySignal(signal) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Gi: () => (/* binding */ hasHttpResponse),
 /* harmony export */   JJ: () => (/* binding */ lacksCapability),
 /* harmony export */   Jz: () => (/* binding */ HTFIFO),
 /* harmony export */   Ls: () => (/* binding */ USUAL_SQS_PORT),
@@ -28552,6 +28554,7 @@ class OutputError extends Error {
 const isTimeout = ({ timeoutMs }) => timeoutMs !== undefined;
 const lacksCapability = ({ failure }) => failure?.capability !== undefined;
 const isReady = ({ health }) => health.status === 'advertises';
+const hasHttpResponse = ({ health }) => health.status !== 'timeout' && health.status !== 'unreachable';
 const hasAnswered = (node) => isReady(node) || (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_0__/* .kindOf */ .I)(node.health.failure) === 'not-ready';
 const isDefinite = ({ state }) => state === 'partitioned' || state === 'not-partitioned' || state === 'missing';
 
@@ -28734,20 +28737,24 @@ function describeChanges(before, after) {
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   o: () => (/* binding */ isCutOff),
+/* harmony export */   S: () => (/* binding */ findCutOffNodes),
 /* harmony export */   s: () => (/* binding */ createDiagnosis)
 /* harmony export */ });
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(182);
 /* harmony import */ var _identity_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(5446);
 
 
-const NO_RESPONSE = ['refused', 'reset', 'connect-failed', 'response-timeout'];
+const NO_CONNECTION = ['refused', 'connect-failed'];
+const NO_RESPONSE = [...NO_CONNECTION, 'reset', 'response-timeout'];
+const isOnPort80 = ({ url }) => url.protocol === 'http:' && url.port === '';
 function createDiagnosis(required, cluster) {
     const { members, hosts } = cluster;
     const nodeCount = (0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .findDistinct */ .cG)(required).length;
     const isStandalone = nodeCount === 1 && members.length < 2;
     const haveAllRefused = nodeCount > 1 && required.every(({ health }) => health.failure?.code === 'refused');
     const isAnyPeerAMember = required.some((node) => node.isListed && hosts.has((0,_identity_js__WEBPACK_IMPORTED_MODULE_1__/* .hostOf */ .w4)(node)));
+    const hasPort80Answered = required.some((node) => isOnPort80(node) && (0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .hasHttpResponse */ .Gi)(node));
+    const mayLackPort = (node) => node.isListed && isOnPort80(node) && !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) && !hasPort80Answered;
     const isNotAMember = (node) => isAnyPeerAMember &&
         node.resolvedAddress !== undefined &&
         !(0,_model_js__WEBPACK_IMPORTED_MODULE_0__/* .isBehindReverseProxy */ .jI)(node) &&
@@ -28759,6 +28766,8 @@ function createDiagnosis(required, cluster) {
             return { ...failure, code: 'too-old-image' };
         if (code === 'dns-error' && !node.isListed)
             return { ...failure, code: 'member-dns-error' };
+        if (NO_CONNECTION.includes(code) && mayLackPort(node))
+            return { code: 'port-80-unreachable', cause: failure };
         if (code === 'refused' && node.membership.members.length > 0)
             return { code: 'sqs-port-closed' };
         if (code === 'refused' && isTunnel)
@@ -28772,9 +28781,13 @@ function createDiagnosis(required, cluster) {
         return haveAllRefused ? { code: 'all-refused' } : failure;
     };
 }
-const isCutOff = ({ nodes }) => nodes.length > 0 &&
-    nodes.every(({ failure, membership }) => (failure?.code === 'connect-failed' || failure?.code === 'connect-blocked') &&
-        membership.members.length === 0);
+function findCutOffNodes({ nodes }) {
+    const isCutOff = nodes.every(({ failure, membership }) => {
+        const code = failure?.code === 'port-80-unreachable' ? failure.cause?.code : failure?.code;
+        return ((code === 'connect-failed' || code === 'connect-blocked') && membership.members.length === 0);
+    });
+    return isCutOff ? nodes.filter(({ failure }) => failure?.code !== 'port-80-unreachable') : [];
+}
 
 
 /***/ }),
@@ -31415,11 +31428,10 @@ function advise(verdict, context) {
     ];
 }
 function adviseOnNodes(verdict, context) {
-    if ((0,diagnosis/* isCutOff */.o)(verdict))
-        return [(0,cluster_failures/* adviseOnCutOff */.PR)(verdict.nodes, context)];
-    const failing = (0,advice_order/* sortFailing */.j)(verdict.nodes);
+    const cutOff = (0,diagnosis/* findCutOffNodes */.S)(verdict);
+    const failing = (0,advice_order/* sortFailing */.j)(verdict.nodes.filter((node) => !cutOff.includes(node)));
     const byStep = (0,group_by/* groupBy */.$)(failing, ({ failure }) => failure && node_remediations/* REMEDIATIONS */.bs[failure.code]);
-    return [...byStep].flatMap(([remediation, nodes]) => {
+    const items = [...byStep].flatMap(([remediation, nodes]) => {
         if (!remediation)
             return [];
         const observations = describeObservations(nodes.filter(node_remediations/* needsDetail */.t1));
@@ -31429,6 +31441,7 @@ function adviseOnNodes(verdict, context) {
             remediation(context, nodes, verdict),
         ].join(' ');
     });
+    return cutOff.length > 0 ? [(0,cluster_failures/* adviseOnCutOff */.PR)(cutOff, context), ...items] : items;
 }
 function describeObservations(nodes) {
     const groups = [...(0,group_by/* groupBy */.$)(nodes, node_descriptions/* detailOf */.Rw)];
@@ -31823,6 +31836,7 @@ const DESCRIPTIONS = {
     'down-after-not-ready': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, ({ cause }) => cause],
     refused: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, refused],
     'all-refused': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, refused],
+    'port-80-unreachable': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.unreachable, ({ cause }) => cause],
     'tunnel-refused': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, refused],
     'sqs-port-closed': [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.notServingSqs, () => 'Connection refused, but the Raft port responds'],
     reset: [_node_statuses_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .X.down, reset],
@@ -31944,6 +31958,12 @@ const useSqsPort = (context, nodes) => {
     const hasTriedDefault = nodes.some(({ url }) => url.port === _model_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_SQS_PORT */ .Ls);
     return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ` (usually port ${_model_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_SQS_PORT */ .Ls})`}.`;
 };
+const addSqsPort = (context, nodes) => {
+    const { defaultPort } = context.inputs;
+    const example = `http://${nodes[0]?.url.hostname}:${defaultPort === 80 ? _model_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_SQS_PORT */ .Ls : defaultPort}`;
+    const step = nodes.length === 1 ? 'the node itself, add its' : 'the nodes themselves, add their';
+    return `A URL without a port means port 80. If you meant ${step} SQS port, as in ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .codeSpan */ .SS)(example)}. If you meant a reverse proxy, check that it is running and reachable. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`;
+};
 const checkResponder = (context, nodes) => nodes.some(({ proxy }) => proxy)
     ? `Another service or ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
     : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`;
@@ -31961,6 +31981,7 @@ const REMEDIATIONS = {
     unhealthy: (context) => `Read the elastickv log there. ${downRunbook(context)}`,
     'down-after-not-ready': (context) => `Don't rerun while it is down: a new run would not remember that it wasn't ready, and it may come back in the same state. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
     'not-a-member': (context, [node]) => `The members are ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_4__/* .nameMembers */ .PZ)(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'a-node-is-not-in-the-cluster')}`,
+    'port-80-unreachable': addSqsPort,
     refused: checkProcess,
     'all-refused': (context) => `Every node refused the connection, so the port may be wrong, or elastickv may be stopped on all of them. Compare ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
     'sqs-port-closed': (context) => `Don't restart elastickv yet: it may still be starting. First check that it has an \`--sqsAddress\` flag, with the same port as ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .input */ .hF)(context, 'default-port')} or ${peers(context)}. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`,
@@ -32007,6 +32028,7 @@ const STEP_IGNORES_DETAIL = [
     'down-after-not-ready',
     'refused',
     'all-refused',
+    'port-80-unreachable',
     'reset',
 ];
 const needsDetail = ({ failure }) => failure !== undefined && !STEP_IGNORES_DETAIL.includes(failure.code);
@@ -32388,6 +32410,8 @@ var membership = __nccwpck_require__(6955);
 var queue_states = __nccwpck_require__(3791);
 // EXTERNAL MODULE: ./src/report/messages/run-errors.ts
 var run_errors = __nccwpck_require__(9944);
+// EXTERNAL MODULE: ./src/model.ts
+var model = __nccwpck_require__(182);
 // EXTERNAL MODULE: ./src/report/messages/node-descriptions.ts
 var node_descriptions = __nccwpck_require__(9879);
 // EXTERNAL MODULE: ./src/report/text/markdown.ts
@@ -32398,9 +32422,10 @@ var names = __nccwpck_require__(8472);
 
 
 
+
 function toRow(node, failureTone) {
     const { health, failure, latencyMs, isListed } = node;
-    const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable';
+    const hasResponded = (0,model/* hasHttpResponse */.Gi)(node);
     const hasList = hasResponded && health.status !== 'malformed' && health.status !== 'http-error';
     const capabilities = health.capabilities.length > 0 ? (0,markdown/* codeSpan */.SS)(health.capabilities.join(', '), 50) : 'none';
     return {

@@ -1,5 +1,5 @@
 import type { Context, RequiredNode, Verdict } from '../model.ts'
-import { isCutOff } from '../policy/diagnosis.ts'
+import { findCutOffNodes } from '../policy/diagnosis.ts'
 import { sortFailing } from './advice-order.ts'
 import { groupBy } from './group-by.ts'
 import {
@@ -29,10 +29,10 @@ export function advise(verdict: Verdict, context: Context): string[] {
 
 /** Nodes that need the same step share an item. */
 function adviseOnNodes(verdict: Verdict, context: Context): string[] {
-  if (isCutOff(verdict)) return [adviseOnCutOff(verdict.nodes, context)]
-  const failing = sortFailing(verdict.nodes)
+  const cutOff = findCutOffNodes(verdict)
+  const failing = sortFailing(verdict.nodes.filter((node) => !cutOff.includes(node)))
   const byStep = groupBy(failing, ({ failure }) => failure && REMEDIATIONS[failure.code])
-  return [...byStep].flatMap(([remediation, nodes]) => {
+  const items = [...byStep].flatMap(([remediation, nodes]) => {
     if (!remediation) return []
     const observations = describeObservations(nodes.filter(needsDetail))
     return [
@@ -41,6 +41,7 @@ function adviseOnNodes(verdict: Verdict, context: Context): string[] {
       remediation(context, nodes, verdict),
     ].join(' ')
   })
+  return cutOff.length > 0 ? [adviseOnCutOff(cutOff, context), ...items] : items
 }
 
 /** Nodes that need the same step can differ in detail, such as the HTTP status. */

@@ -1,4 +1,4 @@
-import type { RequiredNode } from '../model.ts'
+import { hasHttpResponse, type RequiredNode } from '../model.ts'
 import { detailOf, statusOf } from './messages/node-descriptions.ts'
 import type { Row, Tone } from './report.ts'
 import { codeSpan } from './text/markdown.ts'
@@ -7,7 +7,7 @@ import { nameNode } from './text/names.ts'
 /** A node's row in the table. */
 export function toRow(node: RequiredNode, failureTone: Tone): Row {
   const { health, failure, latencyMs, isListed } = node
-  const hasResponded = health.status !== 'timeout' && health.status !== 'unreachable'
+  const hasResponded = hasHttpResponse(node)
   const hasList = hasResponded && health.status !== 'malformed' && health.status !== 'http-error'
   const capabilities =
     health.capabilities.length > 0 ? codeSpan(health.capabilities.join(', '), 50) : 'none'

@@ -48,6 +48,7 @@ test('`queues` excuses exactly these failures', () => {
       'connect-failed',
       'down-behind-proxy',
       'not-a-member',
+      'port-80-unreachable',
       'refused',
       'reset',
       'response-timeout',

@@ -22,6 +22,7 @@ const DETAILS = {
   unhealthy: { body: 'starting' },
   'down-after-not-ready': { cause },
   'not-a-member': { members, cause },
+  'port-80-unreachable': { cause },
   'response-timeout': { timeoutMs: 3_000 },
   'connect-failed': { timeoutMs: 3_000 },
   'server-error': { statusCode: 503, body: 'no healthy upstream' },
@@ -89,7 +90,9 @@ test('every message matches its snapshot', async () => {
   const entries = [
     ...Object.keys(REMEDIATIONS).map((code) => [
       code,
-      adviceOn({ nodes: [listed('kv01'), nodeWith('kv03', code)] }),
+      adviceOn({
+        nodes: [listed('kv01'), nodeWith(/port-80/.test(code) ? 'kv03:80' : 'kv03', code)],
+      }),
     ]),
     ...Object.keys(CLUSTER_MESSAGES).map((code) => [
       code,

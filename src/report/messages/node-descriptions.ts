@@ -48,6 +48,7 @@ const DESCRIPTIONS: Record<NodeFailureCode, Description> = {
 
   refused: [STATUS.down, refused],
   'all-refused': [STATUS.unreachable, refused],
+  'port-80-unreachable': [STATUS.unreachable, ({ cause }) => cause],
   'tunnel-refused': [STATUS.down, refused],
   'sqs-port-closed': [STATUS.notServingSqs, () => 'Connection refused, but the Raft port responds'],
   reset: [STATUS.down, reset],

@@ -30,6 +30,14 @@ const useSqsPort = (context: Context, nodes: RequiredNode[]) => {
   return `Check that ${peers(context)} has the host and port from the node's \`--sqsAddress\` flag${hasTriedDefault ? '' : ` (usually port ${USUAL_SQS_PORT})`}.`
 }
 
+const addSqsPort: Remediation = (context, nodes) => {
+  const { defaultPort } = context.inputs
+  // Only one example: a list could be pasted over `peers`, which would drop the other nodes.
+  const example = `http://${nodes[0]?.url.hostname}:${defaultPort === 80 ? USUAL_SQS_PORT : defaultPort}`
+  const step = nodes.length === 1 ? 'the node itself, add its' : 'the nodes themselves, add their'
+  return `A URL without a port means port 80. If you meant ${step} SQS port, as in ${codeSpan(example)}. If you meant a reverse proxy, check that it is running and reachable. ${runbook(context, 'the-sqs-port-is-closed')}`
+}
+
 const checkResponder: Remediation = (context, nodes) =>
   nodes.some(({ proxy }) => proxy)
     ? `Another service or ${runner(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
@@ -60,6 +68,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
     `Don't rerun while it is down: a new run would not remember that it wasn't ready, and it may come back in the same state. Read its elastickv log, and don't restart the other nodes. ${downRunbook(context)}`,
   'not-a-member': (context, [node]) =>
     `The members are ${nameMembers(node?.failure?.members ?? [])}. Don't start this node yet. If it was removed on purpose, remove it from ${peers(context)} too. If you aren't sure, keep it listed. ${runbook(context, 'a-node-is-not-in-the-cluster')}`,
+  'port-80-unreachable': addSqsPort,
   refused: checkProcess,
   'all-refused': (context) =>
     `Every node refused the connection, so the port may be wrong, or elastickv may be stopped on all of them. Compare ${input(context, 'default-port')}, or any port in ${peers(context)}, with the nodes' \`--sqsAddress\` flag. ${runbook(context, 'the-sqs-port-is-closed')}`,
@@ -132,6 +141,7 @@ const STEP_IGNORES_DETAIL: NodeFailureCode[] = [
   'down-after-not-ready',
   'refused',
   'all-refused',
+  'port-80-unreachable',
   'reset',
 ]
 
