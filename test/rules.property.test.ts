@@ -113,6 +113,35 @@ test('a pass that relies on `queues` has each confirmed in that poll, one cluste
     expect(lastAnswers.filter((node) => !isReady(node, run.inputs))).toEqual([])
   }))
 
+const EVERY_NODE = [...Array(7).keys()]
+
+test.each([
+  ['every node is down', { states: EVERY_NODE.map((n) => [n, 'refused']) }],
+  [
+    'a node is down and there is no leader',
+    { states: [[0, 'refused']], lookups: EVERY_NODE.map((n) => [n, 0, 'noLeader']) },
+  ],
+])("an earlier poll's lookup never excuses a poll in which %s", (_, outage) =>
+  forAllRuns(async ({ scenario, polls, inputs, verdict }, given) => {
+    given(verdict.outcome === 'failed' && findConfirmedQueues(polls, inputs).length > 0)
+    const last = { ...scenario.polls[0], ...outage }
+    const run = await simulate({ ...scenario, polls: [...scenario.polls, last] })
+    given(run.polls.length > polls.length)
+    expect(run.verdict.outcome).not.toBe('passed-with-warning')
+  }),
+)
+
+test('an unlisted member that is too old blocks for as long as the Raft ports stay quiet', () =>
+  forAllRuns(async ({ scenario, polls: [nodes], inputs }, given) => {
+    const isOld = (node) => node.isRequired && !node.isListed && lacks(node, inputs.capability)
+    given(nodes.some(isOld))
+    const [first] = scenario.polls
+    const quiet = { ...first, closedRaftPorts: EVERY_NODE }
+    const run = await simulate({ ...scenario, polls: [first, quiet, quiet, quiet] })
+    expect(run.verdict.outcome).toBe('failed')
+    expect(run.polls.map((poll) => poll.some(isOld))).toEqual([true, true, true, true])
+  }))
+
 test('with `raft-port` empty and member names that resolve, a healthy, fully listed cluster of two or more passes', () =>
   forAllRuns(async ({ scenario }, given) => {
     given(scenario.nodes.length > 1 && scenario.memberHosts !== 'container')

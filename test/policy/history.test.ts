@@ -46,6 +46,14 @@ test.each([
   expect(outcomeAfter(...polls)).toBe(outcome)
 })
 
+test("a 502 from the runner's proxy is excused, unless the node was too old", () => {
+  const proxy = 'http://proxy:3128'
+  const poll = (changes) => three({ ...changes, proxy }, { proxy })
+  const down = poll(failing('http-error', 'proxy-upstream-error', { statusCode: 502 }))
+  expect(outcomeAfter(down)).toBe('passed-with-warning')
+  expect(outcomeAfter(poll(OLD), down)).toBe('failed')
+})
+
 test('a member that was too old still blocks when it is reported under another name', () => {
   const poll = (host, changes) =>
     reporting(
