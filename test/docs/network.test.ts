@@ -30,7 +30,9 @@ test.each([
   ['fails', 'ssh: Could not resolve hostname kv02.internal: Name or service not known'],
 ])('the step that opens SSH tunnels %s after "%s"', (result, error) => {
   using directory = mkdtempDisposableSync(join(tmpdir(), 'ssh-'))
-  const stubs = `ssh() { [[ $* != *kv02* ]] || { echo '${error}' >&2; return 255; }; }`
+  // As with `LogLevel QUIET` in the user's configuration, ssh is silent unless the step overrides it.
+  const fail = `[[ $* != *LogLevel=INFO* ]] || echo '${error}' >&2; return 255`
+  const stubs = `ssh() { [[ $* != *kv02* ]] || { ${fail}; }; }`
   expect(runStep({ run }, { env: { RUNNER_TEMP: directory.path }, stubs })).toEqual({
     exitCode: result === 'fails' ? 1 : 0,
     log: `${error}\n`,
