@@ -29308,21 +29308,28 @@ async function withDeadline(timeoutMs, work, outer) {
 var http = __nccwpck_require__(7440);
 ;// CONCATENATED MODULE: ./src/probe/http-status.ts
 const isServerError = (statusCode) => statusCode >= 500;
-function classifyStatus(response) {
+function classifyStatus(response, url) {
     const { statusCode, location, body } = response;
     const facts = location ? { location } : { body: `${body}`.trim() };
-    return { code: codeOf(response), statusCode, ...facts };
+    return { code: codeOf(response, url), statusCode, ...facts };
 }
-function codeOf({ statusCode, location = '', body, mayBeFromProxy, }) {
+function codeOf(response, url) {
+    const { statusCode, location = '', body, mayBeFromProxy } = response;
     if (mayBeFromProxy)
         return isServerError(statusCode) ? 'proxy-upstream-error' : 'proxy-error';
-    if (/^https:.*\/sqs_health$/.test(location))
+    if (isOtherHttpsEndpoint(location, url))
         return 'https-redirect';
     if (location || statusCode === 401 || statusCode === 403)
         return 'login-required';
     if (statusCode === 400 && /https/i.test(`${body}`))
         return 'expects-https';
     return isServerError(statusCode) ? 'server-error' : 'unexpected-status';
+}
+function isOtherHttpsEndpoint(location, url) {
+    const target = URL.parse(location);
+    if (target?.protocol !== 'https:')
+        return false;
+    return target.pathname.endsWith('/sqs_health') && target.origin + target.pathname !== url;
 }
 
 ;// CONCATENATED MODULE: ./src/probe/health.ts
@@ -29334,11 +29341,11 @@ const createHealthRequest = (node) => ({
     url: new URL('sqs_health', node.url),
     headers: { accept: 'application/json' },
 });
-function parseHealth({ response, failure }, capability) {
+function parseHealth({ url, response, failure }, capability) {
     if (!response)
         return failed((0,model/* isTimeout */.kL)(failure) ? 'timeout' : 'unreachable', failure);
     if (response.statusCode !== 200)
-        return failed('http-error', classifyStatus(response));
+        return failed('http-error', classifyStatus(response, url));
     const body = `${response.body}`.trim();
     if (body === 'ok')
         return failed('legacy', { code: 'too-old', capability });
@@ -30944,7 +30951,7 @@ const createLookupRequest = (node, name) => ({
 });
 const MISSING_ERROR = /NonExistentQueue|QueueDoesNotExist/;
 const AUTH_ERROR = /MissingAuthenticationToken|InvalidClientTokenId|SignatureDoesNotMatch|IncompleteSignature|RequestTimeTooSkewed/;
-function parseLookup({ response, failure }) {
+function parseLookup({ url, response, failure, }) {
     if (!response)
         return { state: 'no-response', failure };
     const { statusCode, body } = response;
@@ -30958,7 +30965,7 @@ function parseLookup({ response, failure }) {
     if (MISSING_ERROR.test(errorType) || message === 'queue does not exist')
         return { state: 'missing' };
     const error = {
-        ...classifyStatus(response),
+        ...classifyStatus(response, url),
         ...(typeof message === 'string' && { body: message }),
     };
     if (statusCode === 403 && AUTH_ERROR.test(errorType))

@@ -18,9 +18,9 @@ export const createHealthRequest = (node: ClusterNode): HttpRequest => ({
 })
 
 /** Interprets a health probe. Only a well-formed response that lists the capability is `advertises`. */
-export function parseHealth({ response, failure }: Exchange, capability: string): Health {
+export function parseHealth({ url, response, failure }: Exchange, capability: string): Health {
   if (!response) return failed(isTimeout(failure) ? 'timeout' : 'unreachable', failure)
-  if (response.statusCode !== 200) return failed('http-error', classifyStatus(response))
+  if (response.statusCode !== 200) return failed('http-error', classifyStatus(response, url))
 
   const body = `${response.body}`.trim()
   if (body === 'ok') return failed('legacy', { code: 'too-old', capability })

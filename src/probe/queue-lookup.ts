@@ -73,7 +73,11 @@ const AUTH_ERROR =
   /MissingAuthenticationToken|InvalidClientTokenId|SignatureDoesNotMatch|IncompleteSignature|RequestTimeTooSkewed/
 
 /** Interprets the response to `GetQueueAttributes`. */
-export function parseLookup({ response, failure }: Exchange): Omit<LookupResult, 'name' | 'node'> {
+export function parseLookup({
+  url,
+  response,
+  failure,
+}: Exchange): Omit<LookupResult, 'name' | 'node'> {
   if (!response) return { state: 'no-response', failure }
   const { statusCode, body } = response
   const { Attributes, __type: type, message } = parseJsonFields(body)
@@ -88,7 +92,7 @@ export function parseLookup({ response, failure }: Exchange): Omit<LookupResult,
     return { state: 'missing' }
 
   const error = {
-    ...classifyStatus(response),
+    ...classifyStatus(response, url),
     ...(typeof message === 'string' && { body: message }),
   }
   if (statusCode === 403 && AUTH_ERROR.test(errorType))

@@ -74,6 +74,11 @@ test.each([
 test.each([
   ['/login', 'login-required'],
   ['https://127.0.0.1/sqs_health', 'https-redirect'],
+  ['http://127.0.0.1/sqs_health', 'login-required'],
+  ['https://127.0.0.1/start?rd=https://127.0.0.1/sqs_health', 'login-required'],
+  ['https://127.0.0.1/#/sqs_health', 'login-required'],
+  ['https://127.0.0.1/no_sqs_health', 'login-required'],
+  ['https://[/sqs_health', 'login-required'],
 ])('a redirect to %s is not followed, and fails as %s', async (location, code) => {
   intercept(ORIGIN)
     .get('/sqs_health')
@@ -81,6 +86,17 @@ test.each([
     .get('/login')
     .reply(200, READY)
   expect(await probe()).toMatchObject({ status: 'http-error', failure: { code, location } })
+})
+
+test.each([
+  ['https://127.0.0.1/kv1/sqs_health', 'login-required'],
+  ['https://127.0.0.1:443/kv1/sqs_health', 'login-required'],
+  ['https://127.0.0.1/kv1/sqs_health?attempt=2', 'login-required'],
+  ['https://127.0.0.1:8443/kv1/sqs_health', 'https-redirect'],
+  ['https://127.0.0.1/nodes/kv1/sqs_health', 'https-redirect'],
+])('a redirect from https://127.0.0.1/kv1 to %s fails as %s', async (location, code) => {
+  intercept('https://127.0.0.1').get('/kv1/sqs_health').reply(302, '', { location })
+  expect(await probe('https://127.0.0.1/kv1')).toMatchObject({ failure: { code, location } })
 })
 
 test.each([
