@@ -38,10 +38,17 @@ test.each([
 
 const EXISTING = [{ name: 'orders.fifo', state: 'partitioned' }]
 
-test('`queues` excuses exactly these failures', () => {
-  const isExcused = (code) =>
-    verdictOf([listed('kv1'), listed('kv2', failing('unreachable', code))], { queues: EXISTING })
-      .outcome !== 'failed'
+// The diagnosis refines a failure by the node's address, and must never turn it into an outage.
+test.each([
+  ['on the usual port', 'kv2'],
+  ['on port 80', 'http://kv2'],
+  ['behind a reverse proxy', 'https://proxy/kv2'],
+  ['behind a tunnel', '127.0.0.1:9002'],
+])('for a node %s, `queues` excuses exactly these failures', (_, address) => {
+  function isExcused(code) {
+    const node = listed(address, { name: 'kv2', ...failing('unreachable', code) })
+    return verdictOf([listed('kv1'), node], { queues: EXISTING }).outcome !== 'failed'
+  }
   expect(Object.keys(FAILURE_KINDS).filter(isExcused).sort()).toEqual(
     [
       'all-refused',
