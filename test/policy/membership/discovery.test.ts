@@ -52,6 +52,7 @@ test('listed and discovered nodes count toward the limit together, unless they a
 
 test.each([
   ['refuses on another port', listed('kv2:9400', DOWN), ['kv2:9324']],
+  ['refuses on port 80', listed('http://kv2', DOWN), ['kv2:9324']],
   ['refuses on the usual port', listed('kv2', DOWN), []],
   ['times out on another port', listed('kv2:9400', TIMED_OUT), []],
   ['is ready on another port', listed('kv2:9400'), []],
