@@ -12,6 +12,7 @@ test.each([
   ['a single node on the IPv6 loopback', at('::1', 'kv1'), 'none'],
   ['a single node with 127 in its address', at('10.127.0.1', 'kv1'), 'single-node'],
   ['a single node whose address starts with ::1', at('::1234', 'kv1'), 'single-node'],
+  ['a single node whose address ends with ::1', at('fd00::1', 'kv1'), 'single-node'],
   ['nodes behind one reverse proxy', at('10.0.0.9', 'http://lb:81/1', 'http://lb:81/2'), 'none'],
   ['nodes that an ingress routes by name', at('10.0.0.9', 'http://kv1', 'http://kv2'), 'none'],
   [
