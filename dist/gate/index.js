@@ -4674,7 +4674,7 @@ const CLUSTER_MESSAGES = {
     },
 };
 const describeClusterFailure = ({ code, members = [] }, limit) => CLUSTER_MESSAGES[code].detail((0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameMembers */ .PZ)(members, limit));
-const adviseOnCutOff = (nodes, context) => `**No connection to ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(nodes)}.** ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context))} probably can't reach the cluster's network, so use ${context.isCli ? 'a machine in that network' : 'a self-hosted runner'}, a VPN or SSH tunnels. If it has reached them before, the hosts may be down. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .networkGuide */ .xp)(context)}`;
+const adviseOnCutOff = (nodes, context) => `**No connection to ${(0,_text_names_js__WEBPACK_IMPORTED_MODULE_3__/* .nameNodes */ .db)(nodes)}.** ${(0,_text_english_js__WEBPACK_IMPORTED_MODULE_4__/* .upperFirst */ .Zb)((0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .runner */ .lj)(context))} probably can't reach the cluster's network, so use ${context.isCli ? 'a machine in that network' : 'a self-hosted runner'}, a VPN or SSH tunnels. If it is already in that network, check that the nodes' firewall lets it reach the SQS port. If it has reached them before, the hosts may be down. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_1__/* .networkGuide */ .xp)(context)}`;
 
 
 /***/ }),

@@ -94,6 +94,10 @@ test('every message matches its snapshot', async () => {
         nodes: [listed('kv01'), nodeWith(/port-80/.test(code) ? 'kv03:80' : 'kv03', code)],
       }),
     ]),
+    [
+      'connect-failed: every node',
+      adviceOn({ nodes: ['kv01', 'kv02'].map((host) => nodeWith(host, 'connect-failed')) }),
+    ],
     ...Object.keys(CLUSTER_MESSAGES).map((code) => [
       code,
       adviceOn({ clusterFailure: { code, members } }),

@@ -57,4 +57,4 @@ export const describeClusterFailure = (
 
 /** The one item for a run in which no node accepted or refused a connection. */
 export const adviseOnCutOff = (nodes: ClusterNode[], context: Context): string =>
-  `**No connection to ${nameNodes(nodes)}.** ${upperFirst(runner(context))} probably can't reach the cluster's network, so use ${context.isCli ? 'a machine in that network' : 'a self-hosted runner'}, a VPN or SSH tunnels. If it has reached them before, the hosts may be down. ${networkGuide(context)}`
+  `**No connection to ${nameNodes(nodes)}.** ${upperFirst(runner(context))} probably can't reach the cluster's network, so use ${context.isCli ? 'a machine in that network' : 'a self-hosted runner'}, a VPN or SSH tunnels. If it is already in that network, check that the nodes' firewall lets it reach the SQS port. If it has reached them before, the hosts may be down. ${networkGuide(context)}`
