@@ -4905,9 +4905,14 @@ const addSqsPort = (context, nodes) => {
     const step = nodes.length === 1 ? 'the node itself, add its' : 'the nodes themselves, add their';
     return `A URL without a port means port 80. If you meant ${step} SQS port, as in ${(0,_text_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .codeSpan */ .SS)(example)}. If you meant a reverse proxy, check that it is running and reachable. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runbook */ .l7)(context, 'the-sqs-port-is-closed')}`;
 };
-const checkResponder = (context, nodes) => nodes.some(({ proxy }) => proxy)
-    ? `Another service or ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
-    : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`;
+const checkResponder = (context, nodes) => {
+    const advice = nodes.some(({ proxy }) => proxy)
+        ? `Another service or ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .runner */ .lj)(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
+        : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`;
+    return nodes.some(({ url }) => url.pathname !== '/')
+        ? `${advice} If the path is a reverse proxy's, check that the proxy strips it. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`
+        : advice;
+};
 const bypassProxy = (context, nodes) => {
     const hosts = new Set([...context.noProxy, ...nodes.slice(0, 50).map(({ url }) => url.hostname)]);
     const setting = context.isCli

@@ -53,6 +53,9 @@ const nodeWith = (address, code) => ({
   ...(/too-old|down-after/.test(code) && { lastAnswer: OLD.health }),
 })
 
+/** What elastickv answers if a reverse proxy leaves its prefix in the path. */
+const NOT_ALLOWED = failing('http-error', 'unexpected-status', { statusCode: 405 })
+
 const adviceOn = (changes, context = contextOf()) =>
   advise({ outcome: 'failed', nodes: [], queues: [], ...changes }, context)
 
@@ -97,6 +100,10 @@ test('every message matches its snapshot', async () => {
     [
       'connect-failed: every node',
       adviceOn({ nodes: ['kv01', 'kv02'].map((host) => nodeWith(host, 'connect-failed')) }),
+    ],
+    [
+      'unexpected-status: listed with a path',
+      adviceOn(verdictOf([listed('kv01'), listed('https://proxy/kv03', NOT_ALLOWED)])),
     ],
     ...Object.keys(CLUSTER_MESSAGES).map((code) => [
       code,
@@ -164,6 +171,20 @@ test('the port that just failed is not suggested', () => {
   expect(adviceOn({ nodes: [nodeWith('kv1:9324', 'not-http')] })[0]).not.toContain(
     'usually port 9324',
   )
+})
+
+test.each([
+  ['is', ['http://lb/kv1'], false],
+  ['is', ['http://lb/kv1'], true],
+  ['is', ['kv1', 'https://lb/kv2'], false],
+  ['is not', ['https://kv1'], false],
+  ['is not', ['kv1'], true],
+])("stripping the path %s advised for %j (runner's proxy: %s)", (result, addresses, isProxied) => {
+  const proxy = isProxied ? 'http://squid:3128' : undefined
+  const nodes = addresses.map((address) => listed(address, { ...NOT_ALLOWED, proxy }))
+  const [advice] = advise(verdictOf(nodes), contextOf())
+  expect(/strips it.*network\.md\)$/.test(advice)).toBe(result === 'is')
+  expect(advice.includes('no_proxy')).toBe(isProxied)
 })
 
 test("the suggested no_proxy keeps the runner's entries", () => {

@@ -38,10 +38,14 @@ const addSqsPort: Remediation = (context, nodes) => {
   return `A URL without a port means port 80. If you meant ${step} SQS port, as in ${codeSpan(example)}. If you meant a reverse proxy, check that it is running and reachable. ${runbook(context, 'the-sqs-port-is-closed')}`
 }
 
-const checkResponder: Remediation = (context, nodes) =>
-  nodes.some(({ proxy }) => proxy)
+const checkResponder: Remediation = (context, nodes) => {
+  const advice = nodes.some(({ proxy }) => proxy)
     ? `Another service or ${runner(context)}'s proxy may have answered. ${useSqsPort(context, nodes)} ${bypassProxy(context, nodes)}`
     : `Another service or a reverse proxy may have answered. ${useSqsPort(context, nodes)}`
+  return nodes.some(({ url }) => url.pathname !== '/')
+    ? `${advice} If the path is a reverse proxy's, check that the proxy strips it. ${networkGuide(context)}`
+    : advice
+}
 
 const bypassProxy = (context: Context, nodes: RequiredNode[]) => {
   // The new value replaces the runner's, so it has to include the existing entries.
