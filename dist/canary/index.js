@@ -32014,7 +32014,7 @@ const REMEDIATIONS = {
     'https-redirect': (context) => `The gate doesn't follow redirects, so put that HTTPS URL in ${peers(context)}.`,
     'not-http': (context, nodes) => `It may be the Raft port. ${useSqsPort(context, nodes)}`,
     'tls-failed': (context) => `elastickv has no TLS, so check that the reverse proxy at that address serves this hostname, and requires no client certificate. ${(0,_text_inputs_and_links_js__WEBPACK_IMPORTED_MODULE_2__/* .networkGuide */ .xp)(context)}`,
-    'bad-certificate': (context) => `If the issuer is an untrusted private CA, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of its certificate. Otherwise, check the name in ${peers(context)}, and if that is right, reissue the certificate.`,
+    'bad-certificate': (context) => `If the issuer is an untrusted private CA, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of its certificate. Otherwise, check the name in ${peers(context)}. If that is right, the reverse proxy must serve a valid certificate for it, with the full chain.`,
     'proxy-error': bypassProxy,
     'proxy-upstream-error': (context, nodes) => `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
     'login-required': (context) => `elastickv doesn't authenticate health probes, so this probably comes from a reverse proxy. Use the node's direct address in ${peers(context)}, or exempt \`GET /sqs_health\` from the proxy's authentication. Exempting \`POST /\` too would expose the SQS API, unless elastickv requires authentication.`,

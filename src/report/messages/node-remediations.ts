@@ -112,7 +112,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
   'tls-failed': (context) =>
     `elastickv has no TLS, so check that the reverse proxy at that address serves this hostname, and requires no client certificate. ${networkGuide(context)}`,
   'bad-certificate': (context) =>
-    `If the issuer is an untrusted private CA, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of its certificate. Otherwise, check the name in ${peers(context)}, and if that is right, reissue the certificate.`,
+    `If the issuer is an untrusted private CA, set the environment variable \`NODE_EXTRA_CA_CERTS\` to the path of its certificate. Otherwise, check the name in ${peers(context)}. If that is right, the reverse proxy must serve a valid certificate for it, with the full chain.`,
   'proxy-error': bypassProxy,
   'proxy-upstream-error': (context, nodes) =>
     `No node answered through this proxy, so either the nodes are down or the proxy can't reach them. ${bypassProxy(context, nodes)}`,
