@@ -31,6 +31,9 @@ jobs:
         run: |
           fail() { echo "::error::$1"; exit 1; }
           read -ra paths <<< "${QUEUE_PATHS//$'\n'/ }"
+          for i in "${!paths[@]}"; do # Unlike GitHub, Git doesn't match a/b with a/**/b, so use a/*b.
+            [[ ${paths[i]} == :* ]] || paths[i]=${paths[i]//\*\*\//*}
+          done
           git ls-files --error-unmatch -- "${paths[@]:-}" > /dev/null ||
             fail "Fix QUEUE_PATHS in this workflow: each path must match a committed file."
           changes=$(git diff --name-only --ignore-submodules=none "refs/remotes/origin/${BASE#refs/heads/}...HEAD" -- "${paths[@]}") ||

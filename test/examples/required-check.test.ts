@@ -35,13 +35,40 @@ const PULL_REQUESTS = [
   ],
 ]
 
+const TOP = 'infra/queues.tf'
+const NESTED = 'infra/modules/sqs/main.tf'
+const NODES = 'infra/elastickv/main.tf'
+
+// The result, QUEUE_PATHS, the file that the pull request changes or adds, and the committed files.
+const PATTERNS = [
+  ['gated', 'infra/**/*.tf', TOP, [TOP, NESTED]],
+  ['gated', 'infra/**/*.tf', TOP, [TOP]],
+  ['gated', '**/queues/**', 'queues/a.yml', ['queues/a.yml', 'apps/b/queues/b.yml']],
+  ['gated', '**/queues/**', 'apps/b/queues/b.yml', ['queues/a.yml', 'apps/b/queues/b.yml']],
+  ['gated', 'infra/**/*.tf **/queues/**/*.yml', 'queues/a.yml', [TOP, 'apps/b/queues/c/b.yml']],
+  ['gated', 'queues/*.yml', 'queues/prod/b.yml', ['queues/a.yml']],
+  ['gated', ':(glob)infra/**/*.tf', NESTED, [TOP, NESTED]],
+  ['gated', 'infra :!infra/**/main.tf', 'infra/domain.tf', [TOP, NODES]],
+  ['skipped', 'infra/**/*.tf', 'infra/notes.md', [TOP, NESTED]],
+  ['skipped', 'infra :!infra/elastickv', NODES, [TOP, NODES]],
+  ['::error::Fix QUEUE_PATHS', 'infra/**/*.tf infro/**/*.tf', TOP, [TOP, NESTED]],
+]
+
 const temporary = mkdtempSync(join(tmpdir(), 'examples-'))
 afterAll(() => rmSync(temporary, { recursive: true }))
 const repository = join(temporary, 'repository')
 git(temporary, 'init --quiet --initial-branch=main repository')
-const histories = PULL_REQUESTS.map(([, , commits, options], n) =>
-  buildHistory(`${n}`, { base, commits, ...options }),
-)
+const histories = [
+  ...PULL_REQUESTS.map(([, , commits, options], n) =>
+    buildHistory(`${n}`, { base, commits, ...options }),
+  ),
+  ...PATTERNS.map(([, , changed, committed], n) =>
+    buildHistory(`pattern-${n}`, {
+      base: Object.fromEntries(committed.map((file) => [file, 'old'])),
+      commits: [{ [changed]: 'new' }],
+    }),
+  ),
+]
 git(repository, 'fast-import --quiet', histories.join('\n'))
 
 /** Runs the detection step on a branch. Returns `gated`, `skipped` or the error annotation. */
@@ -74,6 +101,12 @@ test.each([
 ])('with QUEUE_PATHS set to %j, the result matches %s', (QUEUE_PATHS, result) => {
   expect(detectOn('0/merge', '0/base', { env: { QUEUE_PATHS } })).toMatch(result)
 })
+
+for (const [n, [result, QUEUE_PATHS, changed, committed]] of PATTERNS.entries())
+  test(`with ${QUEUE_PATHS} and the files ${committed}, the result for ${changed} is "${result}"`, () => {
+    const env = { QUEUE_PATHS }
+    expect(detectOn(`pattern-${n}/merge`, `pattern-${n}/base`, { env })).toContain(result)
+  })
 
 test('a shallow clone is an error that says what to fix', () => {
   const cwd = mkdtempSync(join(temporary, 'shallow-'))
