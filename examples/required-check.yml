@@ -11,7 +11,10 @@ permissions:
 
 env:
   # The files and directories that define your queues, separated by spaces.
+  # Prefer directories, so that new files count: with the value below, adding infra/invoices.tf skips the gate.
   # Don't include the deployment of elastickv itself, or this check would block its upgrade.
+  # `*` also matches subdirectories, so `infra/*.tf` includes infra/elastickv/main.tf.
+  # `:!PATH` excludes a path, as in `infra :!infra/elastickv`.
   QUEUE_PATHS: queues infra/queues.tf
 
 jobs:
