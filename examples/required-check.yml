@@ -11,7 +11,7 @@ permissions:
 
 env:
   # The files and directories that define your queues, separated by spaces.
-  # Prefer directories, so that new files count: with the value below, adding infra/invoices.tf skips the gate.
+  # Prefer directories, so that new files count. With `infra/queues.tf`, adding infra/invoices.tf skips the gate.
   # Don't include the deployment of elastickv itself, or this check would block its upgrade.
   # `*` also matches subdirectories, so `infra/*.tf` includes infra/elastickv/main.tf.
   # `:!PATH` excludes a path, as in `infra :!infra/elastickv`.
@@ -34,7 +34,8 @@ jobs:
         run: |
           fail() { echo "::error::$1"; exit 1; }
           read -ra paths <<< "${QUEUE_PATHS//$'\n'/ }"
-          for i in "${!paths[@]}"; do # Unlike GitHub, Git doesn't match a/b with a/**/b, so use a/*b.
+          # Rewrites `**/` to `*`: in Git, unlike in GitHub's `paths`, `a/**/b` doesn't match a/b.
+          for i in "${!paths[@]}"; do
             [[ ${paths[i]} == :* ]] || paths[i]=${paths[i]//\*\*\//*}
           done
           git ls-files --error-unmatch -- "${paths[@]:-}" > /dev/null ||
