@@ -33,6 +33,7 @@ jobs:
           BASE: ${{ github.base_ref || github.event.merge_group.base_ref }}
         run: |
           fail() { echo "::error::$1"; exit 1; }
+          list_changes() { git diff --name-only --ignore-submodules=none "$@" -- "${paths[@]}"; }
           read -ra paths <<< "${QUEUE_PATHS//$'\n'/ }"
           # Rewrites `**/` to `*`: in Git, unlike in GitHub's `paths`, `a/**/b` doesn't match a/b.
           for i in "${!paths[@]}"; do
@@ -40,7 +41,11 @@ jobs:
           done
           git ls-files --error-unmatch -- "${paths[@]:-}" > /dev/null ||
             fail "Fix QUEUE_PATHS in this workflow: each path must match a committed file."
-          changes=$(git diff --name-only --ignore-submodules=none "refs/remotes/origin/${BASE#refs/heads/}...HEAD" -- "${paths[@]}") ||
+          # Diffs against the empty tree, because older versions of `git ls-files` exclude too much.
+          files=$(list_changes "$(git hash-object -t tree /dev/null)" HEAD)
+          [ -n "$files" ] ||
+            fail "Fix QUEUE_PATHS in this workflow: its exclusions leave no committed file. Narrow them, and remove any space after ':!'."
+          changes=$(list_changes "refs/remotes/origin/${BASE#refs/heads/}...HEAD") ||
             fail "Could not compare with the base branch. Check that the checkout has fetch-depth: 0."
           echo "Changed in $QUEUE_PATHS: ${changes:-nothing}"
           if [ -n "$changes" ]; then echo "changed=true" >> "$GITHUB_OUTPUT"; fi

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 
-/** A commit: the new content of each file, or null to delete it. */
-export type Change = Record<string, string | null>
+/** A commit: the new content of each file, the commit ID of a submodule, or null to delete it. */
+export type Change = Record<string, string | { submodule: string } | null>
 
 export interface PullRequest {
   /** The base branch when the pull request is opened. */
@@ -19,9 +19,9 @@ export const env = {
   GIT_CONFIG_SYSTEM: '/dev/null',
 }
 
-/** Runs git with the isolated environment. */
+/** Runs git with the isolated environment, and returns its output. */
 export function git(directory: string, command: string, input = '') {
-  execFileSync('git', command.split(' '), { cwd: directory, env, input })
+  return execFileSync('git', command.split(' '), { cwd: directory, env, input, encoding: 'utf8' })
 }
 
 /**
@@ -54,9 +54,11 @@ export function buildHistory(name: string, { base, commits, ahead = {} }: PullRe
 
 /** A commit for git fast-import. It extends its branch, or starts it from the given parents. */
 function commit(branch: string, change: Change, ...parents: string[]) {
-  const files = Object.entries(change).map(([path, text]) =>
-    text === null ? `D ${path}` : `M 100644 inline ${path}\ndata ${text.length}\n${text}`,
-  )
+  const files = Object.entries(change).map(([path, content]) => {
+    if (content === null) return `D ${path}`
+    if (typeof content === 'object') return `M 160000 ${content.submodule} ${path}`
+    return `M 100644 inline ${path}\ndata ${content.length}\n${content}`
+  })
   return [
     `commit refs/remotes/origin/${branch}`,
     'committer Test <test@example.com> 0 +0000',

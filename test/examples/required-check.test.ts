@@ -38,6 +38,7 @@ const PULL_REQUESTS = [
 const TOP = 'infra/queues.tf'
 const NESTED = 'infra/modules/sqs/main.tf'
 const NODES = 'infra/elastickv/main.tf'
+const ALL_EXCLUDED = '::error::Fix QUEUE_PATHS in this workflow: its exclusions leave no'
 
 // The result, QUEUE_PATHS, the file that the pull request changes or adds, and the committed files.
 const PATTERNS = [
@@ -49,9 +50,12 @@ const PATTERNS = [
   ['gated', 'queues/*.yml', 'queues/prod/b.yml', ['queues/a.yml']],
   ['gated', ':(glob)infra/**/*.tf', NESTED, [TOP, NESTED]],
   ['gated', 'infra :!infra/**/main.tf', 'infra/domain.tf', [TOP, NODES]],
+  ['gated', 'infra/modules/sqs :!*.md', NESTED, [TOP, NESTED, NODES]],
   ['skipped', 'infra/**/*.tf', 'infra/notes.md', [TOP, NESTED]],
-  ['skipped', 'infra :!infra/elastickv', NODES, [TOP, NODES]],
+  ['skipped', 'infra :!infra/elastickv', NODES, [TOP, NESTED, NODES]],
   ['::error::Fix QUEUE_PATHS', 'infra/**/*.tf infro/**/*.tf', TOP, [TOP, NESTED]],
+  [ALL_EXCLUDED, 'infra :! infra/elastickv', TOP, [TOP, NESTED, NODES]],
+  [ALL_EXCLUDED, 'infra/modules :!infra', NESTED, [TOP, NESTED, NODES]],
 ]
 
 const temporary = mkdtempSync(join(tmpdir(), 'examples-'))
@@ -68,6 +72,13 @@ const histories = [
       commits: [{ [changed]: 'new' }],
     }),
   ),
+  buildHistory('submodule', {
+    base: {
+      '.gitmodules': '[submodule "queues"]\npath = queues\nignore = all',
+      queues: { submodule: '1'.repeat(40) },
+    },
+    commits: [{ queues: { submodule: '2'.repeat(40) } }],
+  }),
 ]
 git(repository, 'fast-import --quiet', histories.join('\n'))
 
@@ -107,6 +118,11 @@ for (const [n, [result, QUEUE_PATHS, changed, committed]] of PATTERNS.entries())
     const env = { QUEUE_PATHS }
     expect(detectOn(`pattern-${n}/merge`, `pattern-${n}/base`, { env })).toContain(result)
   })
+
+test('a change to a submodule with `ignore = all` is gated', () => {
+  const env = { QUEUE_PATHS: 'queues' }
+  expect(detectOn('submodule/merge', 'submodule/base', { env })).toBe('gated')
+})
 
 test('a shallow clone is an error that says what to fix', () => {
   const cwd = mkdtempSync(join(temporary, 'shallow-'))
