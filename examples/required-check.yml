@@ -12,6 +12,7 @@ permissions:
 env:
   # The files and directories that define your queues, separated by spaces.
   # Prefer directories, so that new files count. With `infra/queues.tf`, adding infra/invoices.tf skips the gate.
+  # Also list the targets of any symlinks, and the modules that these files use, or changing those skips the gate.
   # Don't include the deployment of elastickv itself, or this check would block its upgrade.
   # `*` also matches subdirectories, so `infra/*.tf` includes infra/elastickv/main.tf.
   # `:!PATH` excludes a path, as in `infra :!infra/elastickv`.
