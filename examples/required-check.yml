@@ -12,7 +12,7 @@ permissions:
 env:
   # The files and directories that define your queues, separated by spaces.
   # Prefer directories, so that new files count. With `infra/queues.tf`, adding infra/invoices.tf skips the gate.
-  # Also list the targets of any symlinks, and the modules that these files use, or changing those skips the gate.
+  # Also list symlink targets and the modules that these files use. Otherwise, changing them skips the gate.
   # Don't include the deployment of elastickv itself, or this check would block its upgrade.
   # `*` also matches subdirectories, so `infra/*.tf` includes infra/elastickv/main.tf.
   # `:!PATH` excludes a path, as in `infra :!infra/elastickv`.
@@ -45,7 +45,7 @@ jobs:
           # Diffs against the empty tree, because older versions of `git ls-files` exclude too much.
           files=$(list_changes "$(git hash-object -t tree /dev/null)" HEAD)
           [ -n "$files" ] ||
-            fail "Fix QUEUE_PATHS in this workflow: its exclusions leave no committed file. Narrow them, and remove any space after ':!'."
+            fail "Fix QUEUE_PATHS in this workflow: its exclusions leave no committed file. Narrow them, or remove a space after ':!'."
           changes=$(list_changes "refs/remotes/origin/${BASE#refs/heads/}...HEAD") ||
             fail "Could not compare with the base branch. Check that the checkout has fetch-depth: 0."
           echo "Changed in $QUEUE_PATHS: ${changes:-nothing}"
