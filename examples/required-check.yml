@@ -42,10 +42,10 @@ jobs:
           done
           git ls-files --error-unmatch -- "${paths[@]:-}" > /dev/null ||
             fail "Fix QUEUE_PATHS in this workflow: each path must match a committed file."
-          # Diffs against the empty tree, because older versions of `git ls-files` exclude too much.
+          # Lists matching files by diffing against the empty tree: in older Git, `ls-files` excludes too much.
           files=$(list_changes "$(git hash-object -t tree /dev/null)" HEAD)
           [ -n "$files" ] ||
-            fail "Fix QUEUE_PATHS in this workflow: its exclusions leave no committed file. Narrow them, or remove a space after ':!'."
+            fail "Fix QUEUE_PATHS in this workflow: its exclusions leave no committed file. Check for a stray space after ':!', or exclude less."
           changes=$(list_changes "refs/remotes/origin/${BASE#refs/heads/}...HEAD") ||
             fail "Could not compare with the base branch. Check that the checkout has fetch-depth: 0."
           echo "Changed in $QUEUE_PATHS: ${changes:-nothing}"

@@ -6,7 +6,7 @@ import { git } from './builders/git-history.ts'
 import { readWorkflow, runStep } from './helpers/workflow.ts'
 
 const { steps } = readWorkflow('.github/workflows/release.yml')
-const moveTag = steps.find(({ name }) => name?.startsWith('Move v1'))
+const moveStep = steps.find(({ name }) => name?.startsWith('Move v1'))
 
 const temporary = mkdtempSync(join(tmpdir(), 'release-'))
 afterAll(() => rmSync(temporary, { recursive: true }))
@@ -29,7 +29,7 @@ function release(tag, otherTags) {
   git(cwd, `fetch --quiet --no-tags --depth=1 origin tag ${tag}`)
   git(cwd, `checkout --quiet ${tag}`)
 
-  const result = runStep(moveTag, { cwd, env: { GITHUB_REF_NAME: tag } })
+  const result = runStep(moveStep, { cwd, env: { GITHUB_REF_NAME: tag } })
   return {
     ...result,
     previous,
@@ -44,7 +44,7 @@ test.each([
   ['v1.3.0', ['v1.4', 'v1.3.0.1', 'v1.4.0-for-v2.0.0', 'v1.x/v1.4.0']],
   ['v1.10.0', ['v1.9.0']],
   ['v1.2.1', ['v1.2.0', 'v2.0.0', 'v10.0.0']],
-])('releasing %s beside %j moves v1', (tag, otherTags) => {
+])('releasing %s moves v1 when the other tags are %j', (tag, otherTags) => {
   const { exitCode, v1, released } = release(tag, otherTags)
   expect({ exitCode, v1 }).toEqual({ exitCode: 0, v1: released })
 })
