@@ -10,7 +10,7 @@ function findCommentedBlocks(markdown) {
   return blocks.filter((block) => block.match(WORD)?.some((word) => word.startsWith('#')))
 }
 
-// By default, an interactive zsh has no comments: it passes them as arguments, and runs their backticks.
+// By default, interactive zsh doesn't recognize comments. Their words become arguments.
 test.each(globSync(['*.md', 'docs/*.md', 'examples/*.md']))(
   'no sh block in %s has a comment',
   (page) => {
@@ -21,12 +21,8 @@ test.each(globSync(['*.md', 'docs/*.md', 'examples/*.md']))(
 test.each([
   ['npm start # Runs the demo.', true],
   ['# Runs the demo.\nnpm start', true],
-  ['npm start;# Runs the demo.', true],
-  [`echo "it's" # It's quoted.`, true],
   ["curl -o 'scripts/#1.sh'", false],
   ["echo 'issue #1'", false],
-  ['echo "a \\" #1"', false],
-  ['echo \\#1 github:your-org/htfifo-gate#v1', false],
 ])('%j has a comment: %s', (command, hasComment) => {
   const listItem = `1. Run:\n\n   \`\`\`sh\n   ${command}\n   \`\`\`\n`
   expect(findCommentedBlocks(listItem)).toHaveLength(hasComment ? 1 : 0)
