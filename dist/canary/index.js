@@ -31236,14 +31236,19 @@ var errors = __nccwpck_require__(835);
 
 
 
+const LOOKUP_OPTIONS = {
+    all: true,
+    order: 'ipv4first',
+    hints: process.platform === 'win32' ? 0 : external_node_dns_namespaceObject.ADDRCONFIG,
+};
 function configureDns(nodeCount, timeoutMs) {
     process.env.UV_THREADPOOL_SIZE ??= `${Math.max(32, 6 * nodeCount)}`;
     process.env.RES_OPTIONS ??= `timeout:1 attempts:${Math.ceil(timeoutMs / 1_000)}`;
     external_node_net_default().setDefaultAutoSelectFamily(true);
     external_node_net_default().setDefaultAutoSelectFamilyAttemptTimeout(Math.ceil(timeoutMs / 2) + 1);
 }
-const lookupAnyHost = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, all: true, order: 'ipv4first' }, callback);
-const lookupSingleHost = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
+const lookupAnyHost = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, ...LOOKUP_OPTIONS }, callback);
+const lookupSingleHost = (name, options, callback) => (0,external_node_dns_namespaceObject.lookup)(name, { ...options, ...LOOKUP_OPTIONS }, (error, addresses) => {
     if (!error && !isSingleHost(addresses)) {
         const distinct = new Set(addresses.map(({ address }) => address));
         error = new errors/* ProbeError */.B({ code: 'multiple-addresses', addresses: [...distinct] });
@@ -31253,7 +31258,7 @@ const lookupSingleHost = (name, options, callback) => (0,external_node_dns_names
 function resolveAddress(hostname, signal) {
     return new Promise((resolve) => {
         signal.addEventListener('abort', () => resolve(undefined));
-        (0,external_node_dns_namespaceObject.lookup)(stripBrackets(hostname), { all: true, order: 'ipv4first' }, (_error, addresses = []) => resolve(isSingleHost(addresses) ? addresses[0]?.address : undefined));
+        (0,external_node_dns_namespaceObject.lookup)(stripBrackets(hostname), LOOKUP_OPTIONS, (_error, addresses = []) => resolve(isSingleHost(addresses) ? addresses[0]?.address : undefined));
     });
 }
 const stripBrackets = (hostname) => hostname.replace(/[[\]]/g, '');

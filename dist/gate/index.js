@@ -4014,14 +4014,19 @@ async function probeCluster(inputs, network, history) {
 
 
 
+const LOOKUP_OPTIONS = {
+    all: true,
+    order: 'ipv4first',
+    hints: process.platform === 'win32' ? 0 : node_dns__WEBPACK_IMPORTED_MODULE_0__.ADDRCONFIG,
+};
 function configureDns(nodeCount, timeoutMs) {
     process.env.UV_THREADPOOL_SIZE ??= `${Math.max(32, 6 * nodeCount)}`;
     process.env.RES_OPTIONS ??= `timeout:1 attempts:${Math.ceil(timeoutMs / 1_000)}`;
     node_net__WEBPACK_IMPORTED_MODULE_1___default().setDefaultAutoSelectFamily(true);
     node_net__WEBPACK_IMPORTED_MODULE_1___default().setDefaultAutoSelectFamilyAttemptTimeout(Math.ceil(timeoutMs / 2) + 1);
 }
-const lookupAnyHost = (name, options, callback) => (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { ...options, all: true, order: 'ipv4first' }, callback);
-const lookupSingleHost = (name, options, callback) => (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
+const lookupAnyHost = (name, options, callback) => (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { ...options, ...LOOKUP_OPTIONS }, callback);
+const lookupSingleHost = (name, options, callback) => (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(name, { ...options, ...LOOKUP_OPTIONS }, (error, addresses) => {
     if (!error && !isSingleHost(addresses)) {
         const distinct = new Set(addresses.map(({ address }) => address));
         error = new _errors_js__WEBPACK_IMPORTED_MODULE_2__/* .ProbeError */ .B({ code: 'multiple-addresses', addresses: [...distinct] });
@@ -4031,7 +4036,7 @@ const lookupSingleHost = (name, options, callback) => (0,node_dns__WEBPACK_IMPOR
 function resolveAddress(hostname, signal) {
     return new Promise((resolve) => {
         signal.addEventListener('abort', () => resolve(undefined));
-        (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(stripBrackets(hostname), { all: true, order: 'ipv4first' }, (_error, addresses = []) => resolve(isSingleHost(addresses) ? addresses[0]?.address : undefined));
+        (0,node_dns__WEBPACK_IMPORTED_MODULE_0__.lookup)(stripBrackets(hostname), LOOKUP_OPTIONS, (_error, addresses = []) => resolve(isSingleHost(addresses) ? addresses[0]?.address : undefined));
     });
 }
 const stripBrackets = (hostname) => hostname.replace(/[[\]]/g, '');

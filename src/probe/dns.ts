@@ -1,6 +1,14 @@
-import { type LookupAddress, lookup } from 'node:dns'
+import { ADDRCONFIG, type LookupAddress, type LookupAllOptions, lookup } from 'node:dns'
 import net from 'node:net'
 import { ProbeError } from './errors.ts'
+
+/** Shared by every lookup, so that a node's identity comes from the same addresses as its connection. */
+const LOOKUP_OPTIONS: LookupAllOptions = {
+  all: true,
+  order: 'ipv4first',
+  // A socket's default. ADDRCONFIG omits AAAA records on an IPv4-only runner, for example.
+  hints: process.platform === 'win32' ? 0 : ADDRCONFIG,
+}
 
 /** Tunes the process so that one slow lookup or dead address doesn't delay other nodes. */
 export function configureDns(nodeCount: number, timeoutMs: number): void {
@@ -18,11 +26,11 @@ export function configureDns(nodeCount: number, timeoutMs: number): void {
 
 /** A socket `lookup` that prefers IPv4. */
 export const lookupAnyHost: net.LookupFunction = (name, options, callback) =>
-  lookup(name, { ...options, all: true, order: 'ipv4first' }, callback)
+  lookup(name, { ...options, ...LOOKUP_OPTIONS }, callback)
 
 /** A socket `lookup` that rejects a name shared by several hosts, since each could be a different node. */
 export const lookupSingleHost: net.LookupFunction = (name, options, callback) =>
-  lookup(name, { ...options, all: true, order: 'ipv4first' }, (error, addresses) => {
+  lookup(name, { ...options, ...LOOKUP_OPTIONS }, (error, addresses) => {
     if (!error && !isSingleHost(addresses)) {
       const distinct = new Set(addresses.map(({ address }) => address))
       error = new ProbeError({ code: 'multiple-addresses', addresses: [...distinct] })
@@ -34,7 +42,7 @@ export const lookupSingleHost: net.LookupFunction = (name, options, callback) =>
 export function resolveAddress(hostname: string, signal: AbortSignal): Promise<string | undefined> {
   return new Promise((resolve) => {
     signal.addEventListener('abort', () => resolve(undefined))
-    lookup(stripBrackets(hostname), { all: true, order: 'ipv4first' }, (_error, addresses = []) =>
+    lookup(stripBrackets(hostname), LOOKUP_OPTIONS, (_error, addresses = []) =>
       resolve(isSingleHost(addresses) ? addresses[0]?.address : undefined),
     )
   })

@@ -2,6 +2,7 @@ import dns from 'node:dns'
 import { syncBuiltinESMExports } from 'node:module'
 import net from 'node:net'
 import { afterAll, beforeEach, expect, vi } from 'vitest'
+import { findDistinct } from '../../src/policy/identity.ts'
 import { configureDns, resolveAddress } from '../../src/probe/dns.ts'
 import { type FakeCluster, startCluster } from '../fakes/cluster.ts'
 import { multiHostTest as test } from '../helpers/multi-host.ts'
@@ -21,6 +22,7 @@ beforeEach(async () => {
 const V4 = { address: '127.0.0.2', family: 4 }
 const OTHER_V4 = { address: '127.0.0.3', family: 4 }
 const V6 = { address: '::1', family: 6 }
+const OTHER_V6 = { address: 'fd00::1', family: 6 }
 
 /** Makes every name resolve to these addresses, or fail without any. */
 function resolveTo(...addresses) {
@@ -28,6 +30,16 @@ function resolveTo(...addresses) {
   lookup.mockImplementation((name, _options, callback) => {
     const result = net.isIPv4(name) ? [{ address: name, family: 4 }] : addresses
     setImmediate(() => (result.length > 0 ? callback(null, result) : callback(error)))
+  })
+  syncBuiltinESMExports()
+}
+
+/** Gives each name its A record and two AAAA records, which ADDRCONFIG hides on an IPv4-only runner. */
+function resolveOnIpv4OnlyRunner(aRecords) {
+  lookup.mockImplementation((name, { hints }, callback) => {
+    const v4 = { address: aRecords[name] ?? name, family: 4 }
+    const isIpv4Only = net.isIPv4(name) || hints & dns.ADDRCONFIG
+    setImmediate(() => callback(null, isIpv4Only ? [v4] : [v4, V6, OTHER_V6]))
   })
   syncBuiltinESMExports()
 }
@@ -84,6 +96,18 @@ test('a node that the cluster knows by another name is matched by address', asyn
     { bestEffort: true },
   )
   expect(statusesOf(verdict)).toEqual(['kv1 advertises'])
+})
+
+test('on an IPv4-only runner, a dual-stack node is matched to its member', async () => {
+  resolveOnIpv4OnlyRunner({ kv1: V4.address, kv2: OTHER_V4.address })
+  const verdict = await poll({ ...cluster.inputs, peers: 'a=kv1, b=kv2' }, { bestEffort: true })
+  expect(statusesOf(verdict)).toEqual(['a advertises', 'b advertises'])
+})
+
+test('on an IPv4-only runner, dual-stack names with the same A record are one node', async () => {
+  resolveOnIpv4OnlyRunner({ kv1: V4.address, kv2: OTHER_V4.address, kv3: OTHER_V4.address })
+  const { nodes } = await poll({ peers: 'kv1, kv2, kv3', 'default-port': port })
+  expect(findDistinct(nodes).map(({ url }) => url.hostname)).toEqual(['kv1', 'kv2'])
 })
 
 test('an IPv6 literal resolves, and a hanging lookup is abandoned', async () => {
