@@ -27171,6 +27171,7 @@ function createClient(node, inputs, signal) {
         region,
         credentials: { ...credentials },
         maxAttempts: 1,
+        defaultsMode: 'legacy',
         useDualstackEndpoint: false,
         useFipsEndpoint: false,
     });

@@ -34,6 +34,7 @@ export function createClient(
     credentials: { ...credentials },
     maxAttempts: 1, // A retry would hide a fault.
     // Override the runner's own AWS settings.
+    defaultsMode: 'legacy',
     useDualstackEndpoint: false,
     useFipsEndpoint: false,
   })

@@ -18,6 +18,7 @@ test.concurrent('the canary passes on a working cluster', async ({ expect, runAc
   // None of these may affect the canary.
   const settings = {
     http_proxy: 'http://127.0.0.1:1',
+    AWS_DEFAULTS_MODE: 'invalid',
     AWS_USE_FIPS_ENDPOINT: 'true',
     AWS_USE_DUALSTACK_ENDPOINT: 'true',
   }
