@@ -98,7 +98,7 @@ export const REMEDIATIONS: Record<NodeFailureCode, Remediation | undefined> = {
   'connect-blocked': (context) =>
     `Check the outbound firewall rules and the routes of ${runner(context)}. ${networkGuide(context)}`,
   'multiple-addresses': (context) =>
-    `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes. If the addresses all belong to one node, list one that elastickv listens on.`,
+    `Each address could be a different node. In ${peers(context)}, replace the load balancer or shared DNS name with the individual nodes. If the addresses all belong to one node, list one address that elastickv listens on.`,
   'dns-error': (context) =>
     `Check the spelling in ${peers(context)}. If it is correct, connect ${runner(context)} to the network that resolves the name (for example, over a VPN), or use the IP address.`,
   'member-dns-error': (context) =>
