@@ -6,7 +6,7 @@ import { ProbeError } from './errors.ts'
 const LOOKUP_OPTIONS: LookupAllOptions = {
   all: true,
   order: 'ipv4first',
-  // A socket's default. ADDRCONFIG omits AAAA records on an IPv4-only runner, for example.
+  // Outside Windows, sockets default to ADDRCONFIG, which omits AAAA records on an IPv4-only runner.
   hints: process.platform === 'win32' ? 0 : ADDRCONFIG,
 }
 
