@@ -27089,8 +27089,9 @@ function(e,t){for(var r=0;r<t.length;r++){var i=t[r];i.enumerable=i.enumerable||
 /***/ ((__unused_webpack_module, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   e: () => (/* binding */ CANARY_TAG),
-/* harmony export */   j: () => (/* binding */ deleteQueue)
+/* harmony export */   aE: () => (/* binding */ CLEANUP_TIMEOUT_MS),
+/* harmony export */   eV: () => (/* binding */ CANARY_TAG),
+/* harmony export */   jv: () => (/* binding */ deleteQueue)
 /* harmony export */ });
 /* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8500);
 /* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
@@ -27100,9 +27101,10 @@ function(e,t){for(var r=0;r<t.length;r++){var i=t[r];i.enumerable=i.enumerable||
 
 
 const CANARY_TAG = 'htfifo-canary';
+const CLEANUP_TIMEOUT_MS = 3_000;
 async function deleteQueue(nodes, inputs, retryMs) {
     const endsAt = performance.now() + retryMs;
-    const clients = nodes.map((node) => (0,_client_js__WEBPACK_IMPORTED_MODULE_1__/* .createClient */ .U)(node, { ...inputs, timeoutMs: 3_000 }));
+    const clients = nodes.map((node) => (0,_client_js__WEBPACK_IMPORTED_MODULE_1__/* .createClient */ .U)(node, { ...inputs, timeoutMs: CLEANUP_TIMEOUT_MS }));
     for (;;) {
         const results = await Promise.allSettled(clients.map(deleteIfListed));
         const isListed = results.flatMap((result) => result.status === 'fulfilled' ? result.value : []);
@@ -27676,7 +27678,7 @@ async function createQueue({ sqs, name }, partitions) {
         DeduplicationScope: 'messageGroup',
         ContentBasedDeduplication: 'true',
     };
-    await sqs.createQueue({ QueueName: name, Attributes, tags: { [_cleanup_js__WEBPACK_IMPORTED_MODULE_2__/* .CANARY_TAG */ .e]: 'true' } });
+    await sqs.createQueue({ QueueName: name, Attributes, tags: { [_cleanup_js__WEBPACK_IMPORTED_MODULE_2__/* .CANARY_TAG */ .eV]: 'true' } });
 }
 async function findQueue(clients, partitions) {
     for (const { node, sqs, url } of clients) {
@@ -27923,11 +27925,13 @@ const describeLeftovers = (result, { queue }) => ({
 /* harmony export */ });
 /* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8500);
 /* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cleanup_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(708);
-/* harmony import */ var _client_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6813);
-/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(9329);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(4137);
-/* harmony import */ var _operations_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(872);
+/* harmony import */ var _probe_dns_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(9257);
+/* harmony import */ var _cleanup_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(708);
+/* harmony import */ var _client_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6813);
+/* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(9329);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4137);
+/* harmony import */ var _operations_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(872);
+
 
 
 
@@ -27942,27 +27946,28 @@ async function runSteps(nodes, inputs, { leaderDeadline, deletionRetryMs, signal
         onStep?.(step);
         return step.failure;
     }
+    (0,_probe_dns_js__WEBPACK_IMPORTED_MODULE_1__/* .configureAddressFallback */ .zk)(Math.min(inputs.timeoutMs, _cleanup_js__WEBPACK_IMPORTED_MODULE_2__/* .CLEANUP_TIMEOUT_MS */ .aE));
     const { partitions } = inputs;
-    const clients = nodes.map((node) => (0,_client_js__WEBPACK_IMPORTED_MODULE_2__/* .createClient */ .U)(node, inputs, signal));
+    const clients = nodes.map((node) => (0,_client_js__WEBPACK_IMPORTED_MODULE_3__/* .createClient */ .U)(node, inputs, signal));
     const [first] = clients;
-    const messages = (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .createMessages */ .RY)(partitions);
-    const cleanUp = () => (0,_cleanup_js__WEBPACK_IMPORTED_MODULE_1__/* .deleteQueue */ .j)(nodes, inputs, deletionRetryMs);
+    const messages = (0,_operations_js__WEBPACK_IMPORTED_MODULE_6__/* .createMessages */ .RY)(partitions);
+    const cleanUp = () => (0,_cleanup_js__WEBPACK_IMPORTED_MODULE_2__/* .deleteQueue */ .jv)(nodes, inputs, deletionRetryMs);
     for (const client of clients)
-        await (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .waitForLeader */ .qT)(client, leaderDeadline);
+        await (0,_operations_js__WEBPACK_IMPORTED_MODULE_6__/* .waitForLeader */ .qT)(client, leaderDeadline);
     if (await run('cleanup', cleanUp))
         return { steps, queue: 'not-created', isCanceled: signal.aborted };
-    const failure = (await run('create', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .createQueue */ .y0)(first, partitions))) ??
-        (await run('find', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .findQueue */ .LJ)(clients, partitions))) ??
-        (await run('send', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .sendMessages */ .bU)(clients, messages))) ??
-        (await run('receive', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_5__/* .receiveMessages */ .ki)(clients, messages)));
+    const failure = (await run('create', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_6__/* .createQueue */ .y0)(first, partitions))) ??
+        (await run('find', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_6__/* .findQueue */ .LJ)(clients, partitions))) ??
+        (await run('send', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_6__/* .sendMessages */ .bU)(clients, messages))) ??
+        (await run('receive', () => (0,_operations_js__WEBPACK_IMPORTED_MODULE_6__/* .receiveMessages */ .ki)(clients, messages)));
     if (signal.aborted)
         await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(1_000);
     const deletionFailure = await run('delete', cleanUp);
     await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(10);
-    const mayRemain = deletionFailure || (failure && (0,_errors_js__WEBPACK_IMPORTED_MODULE_3__/* .mayStillCreateQueue */ .vk)(failure));
+    const mayRemain = deletionFailure || (failure && (0,_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .mayStillCreateQueue */ .vk)(failure));
     return { steps, queue: mayRemain ? 'may-remain' : 'deleted', isCanceled: signal.aborted };
 }
-const toFailure = (error) => error instanceof _model_js__WEBPACK_IMPORTED_MODULE_4__/* .StepError */ .z ? error.failure : { code: 'other', evidence: `${error}` };
+const toFailure = (error) => error instanceof _model_js__WEBPACK_IMPORTED_MODULE_5__/* .StepError */ .z ? error.failure : { code: 'other', evidence: `${error}` };
 
 
 /***/ }),
@@ -31219,6 +31224,7 @@ async function readResponse(request) {
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
+  zk: () => (/* binding */ configureAddressFallback),
   _j: () => (/* binding */ configureDns),
   jr: () => (/* binding */ lookupAnyHost),
   Dh: () => (/* binding */ lookupSingleHost),
@@ -31245,6 +31251,9 @@ const LOOKUP_OPTIONS = {
 function configureDns(nodeCount, timeoutMs) {
     process.env.UV_THREADPOOL_SIZE ??= `${Math.max(32, 6 * nodeCount)}`;
     process.env.RES_OPTIONS ??= `timeout:1 attempts:${Math.ceil(timeoutMs / 1_000)}`;
+    configureAddressFallback(timeoutMs);
+}
+function configureAddressFallback(timeoutMs) {
     external_node_net_default().setDefaultAutoSelectFamily(true);
     external_node_net_default().setDefaultAutoSelectFamilyAttemptTimeout(Math.ceil(timeoutMs / 2) + 1);
 }

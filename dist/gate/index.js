@@ -4006,6 +4006,7 @@ async function probeCluster(inputs, network, history) {
 /* harmony export */   tG: () => (/* binding */ resolveAddress),
 /* harmony export */   ui: () => (/* binding */ stripBrackets)
 /* harmony export */ });
+/* unused harmony export configureAddressFallback */
 /* harmony import */ var node_dns__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(610);
 /* harmony import */ var node_dns__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__nccwpck_require__.n(node_dns__WEBPACK_IMPORTED_MODULE_0__);
 /* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7030);
@@ -4022,6 +4023,9 @@ const LOOKUP_OPTIONS = {
 function configureDns(nodeCount, timeoutMs) {
     process.env.UV_THREADPOOL_SIZE ??= `${Math.max(32, 6 * nodeCount)}`;
     process.env.RES_OPTIONS ??= `timeout:1 attempts:${Math.ceil(timeoutMs / 1_000)}`;
+    configureAddressFallback(timeoutMs);
+}
+function configureAddressFallback(timeoutMs) {
     node_net__WEBPACK_IMPORTED_MODULE_1___default().setDefaultAutoSelectFamily(true);
     node_net__WEBPACK_IMPORTED_MODULE_1___default().setDefaultAutoSelectFamilyAttemptTimeout(Math.ceil(timeoutMs / 2) + 1);
 }

@@ -6,6 +6,9 @@ import { type CanaryInputs, StepError } from './model.ts'
 /** Marks a queue as a canary's. Every release uses this tag, and none touches a queue without it. */
 export const CANARY_TAG = 'htfifo-canary'
 
+/** Replaces `timeout` in cleanup calls, because the runner kills a canceled step after 10 s. */
+export const CLEANUP_TIMEOUT_MS = 3_000
+
 /** Deletes the canary's queue through all nodes, and retries until the cluster no longer lists it. */
 export async function deleteQueue(
   nodes: ClusterNode[],
@@ -13,9 +16,10 @@ export async function deleteQueue(
   retryMs: number,
 ): Promise<void> {
   const endsAt = performance.now() + retryMs
-  // No abort signal, because a canceled run must clean up too. The runner kills it after 10 s, so
-  // these calls ignore `timeout`.
-  const clients = nodes.map((node) => createClient(node, { ...inputs, timeoutMs: 3_000 }))
+  // No abort signal, because a canceled run must clean up too.
+  const clients = nodes.map((node) =>
+    createClient(node, { ...inputs, timeoutMs: CLEANUP_TIMEOUT_MS }),
+  )
   for (;;) {
     const results = await Promise.allSettled(clients.map(deleteIfListed))
     const isListed = results.flatMap((result) =>

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterNode } from '../model.ts'
-import { deleteQueue } from './cleanup.ts'
+import { configureAddressFallback } from '../probe/dns.ts'
+import { CLEANUP_TIMEOUT_MS, deleteQueue } from './cleanup.ts'
 import { createClient, type QueueClient } from './client.ts'
 import { mayStillCreateQueue } from './errors.ts'
 import {
@@ -46,6 +47,9 @@ export async function runSteps(
     onStep?.(step)
     return step.failure
   }
+
+  // Even the call with the shortest timeout must have time to try both addresses of a node.
+  configureAddressFallback(Math.min(inputs.timeoutMs, CLEANUP_TIMEOUT_MS))
 
   const { partitions } = inputs
   const clients = nodes.map((node) => createClient(node, inputs, signal))

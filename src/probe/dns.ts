@@ -18,9 +18,14 @@ export function configureDns(nodeCount: number, timeoutMs: number): void {
   // Retry every second until the timeout (glibc caps this at five attempts). By default, an
   // unresponsive name server would keep the process alive for 10 s.
   process.env.RES_OPTIONS ??= `timeout:1 attempts:${Math.ceil(timeoutMs / 1_000)}`
+  configureAddressFallback(timeoutMs)
+}
+
+/** Gives each address of a dual-stack host half of the timeout, on every later connection. */
+export function configureAddressFallback(timeoutMs: number): void {
   net.setDefaultAutoSelectFamily(true) // NODE_OPTIONS may have disabled it.
-  // Give each address of a dual-stack host half of the timeout instead of 250 ms. The extra
-  // millisecond lets the node's deadline expire first, so the result is reported as a timeout.
+  // The default of 250 ms is too short for a distant node. The extra millisecond lets the caller's
+  // deadline expire first, so the result is reported as a timeout.
   net.setDefaultAutoSelectFamilyAttemptTimeout(Math.ceil(timeoutMs / 2) + 1)
 }
 
