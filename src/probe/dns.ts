@@ -6,7 +6,8 @@ import { ProbeError } from './errors.ts'
 const LOOKUP_OPTIONS: LookupAllOptions = {
   all: true,
   order: 'ipv4first',
-  // Outside Windows, sockets default to ADDRCONFIG, which omits AAAA records on an IPv4-only runner.
+  // Outside Windows, sockets default to ADDRCONFIG, which omits AAAA records only if the runner has
+  // no IPv6 address apart from the loopback. glibc counts the automatic fe80:: address as one.
   hints: process.platform === 'win32' ? 0 : ADDRCONFIG,
 }
 

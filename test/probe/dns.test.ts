@@ -34,8 +34,8 @@ function resolveTo(...addresses) {
   syncBuiltinESMExports()
 }
 
-/** Gives each name its A record and two AAAA records, which ADDRCONFIG hides on an IPv4-only runner. */
-function resolveOnIpv4OnlyRunner(aRecords) {
+/** Gives each name its A record and two AAAA records, which ADDRCONFIG hides on a runner with IPv6 disabled. */
+function resolveWithIpv6Disabled(aRecords) {
   lookup.mockImplementation((name, { hints }, callback) => {
     const v4 = { address: aRecords[name] ?? name, family: 4 }
     const isIpv4Only = net.isIPv4(name) || hints & dns.ADDRCONFIG
@@ -98,14 +98,14 @@ test('a node that the cluster knows by another name is matched by address', asyn
   expect(statusesOf(verdict)).toEqual(['kv1 advertises'])
 })
 
-test('on an IPv4-only runner, a dual-stack node is matched to its member', async () => {
-  resolveOnIpv4OnlyRunner({ kv1: V4.address, kv2: OTHER_V4.address })
+test('with IPv6 disabled, a dual-stack node is matched to its member', async () => {
+  resolveWithIpv6Disabled({ kv1: V4.address, kv2: OTHER_V4.address })
   const verdict = await poll({ ...cluster.inputs, peers: 'a=kv1, b=kv2' }, { bestEffort: true })
   expect(statusesOf(verdict)).toEqual(['a advertises', 'b advertises'])
 })
 
-test('on an IPv4-only runner, dual-stack names with the same A record are one node', async () => {
-  resolveOnIpv4OnlyRunner({ kv1: V4.address, kv2: OTHER_V4.address, kv3: OTHER_V4.address })
+test('with IPv6 disabled, dual-stack names with the same A record are one node', async () => {
+  resolveWithIpv6Disabled({ kv1: V4.address, kv2: OTHER_V4.address, kv3: OTHER_V4.address })
   const { nodes } = await poll({ peers: 'kv1, kv2, kv3', 'default-port': port })
   expect(findDistinct(nodes).map(({ url }) => url.hostname)).toEqual(['kv1', 'kv2'])
 })
