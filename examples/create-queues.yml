@@ -6,7 +6,7 @@ on: workflow_dispatch
 permissions: {}
 
 env:
-  QUEUES: orders.fifo, invoices.fifo
+  QUEUES: orders.fifo, invoices.fifo # Names, not URLs.
 
 jobs:
   create-queues:
@@ -43,4 +43,5 @@ jobs:
             echo "::error::Could not create $1: ${response//$'\n'/}"
             return 1
           }
-          for queue in ${QUEUES//,/ }; do create "$queue"; done
+          # The gate has validated the list, so anything that can't be in a name or URL is a separator.
+          for queue in ${QUEUES//[^[:alnum:]_.:\/-]/ }; do create "$queue"; done

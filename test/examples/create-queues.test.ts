@@ -4,17 +4,17 @@ import { readWorkflow, runStep } from '../helpers/workflow.ts'
 const { env, steps } = readWorkflow('examples/create-queues.yml')
 
 /** Runs the last step with a stub for curl. Returns its exit code and the calls, as "node queue". */
-function create(cases) {
+function create(cases, QUEUES = env.QUEUES) {
   const stubs = `exec 3>&1
     sleep() { slept=1; }
     curl() {
-      [[ $* =~ //(kv.).*QueueName....([a-z]+) ]]
+      [[ $* =~ //(kv.).*QueueName....([^\\"]+)\\.fifo\\" ]]
       call="\${BASH_REMATCH[1]} \${BASH_REMATCH[2]}"
       echo "call $call" >&3
       case "$call \${slept:+later}" in ${cases} *) echo '{} HTTP 200' ;; esac
     }`
   const { exitCode, log } = runStep(steps.at(-1), {
-    env: { ...env, URLS: 'http://kv1/ http://kv2/' },
+    env: { QUEUES, URLS: 'http://kv1/ http://kv2/' },
     stubs,
   })
   return [exitCode, log.match(/(?<=^call ).*/gm)]
@@ -47,4 +47,16 @@ test.each([
   ['the request is rejected', `*) echo 'InvalidAttributeValue HTTP 400' ;;`, 1, ['kv1 orders']],
 ])('if %s, creating the queues exits $2', (_, cases, exitCode, calls) => {
   expect(create(cases)).toEqual([exitCode, calls])
+})
+
+test.each([
+  ['LF', '\n'],
+  ['CRLF', '\r\n'],
+  ['a comma', ','],
+  ['a semicolon', ';'],
+  ['a tab', '\t'],
+  ['a non-breaking space', '\u00a0'],
+])('queues that are separated by %s are all created', (_, separator) => {
+  const queues = ['orders.fifo', 'EU_invoices-2.fifo'].join(separator)
+  expect(create('', queues)).toEqual([0, ['kv1 orders', 'kv1 EU_invoices-2']])
 })
