@@ -10,7 +10,7 @@ permissions:
   contents: read
 
 env:
-  # The files and directories that define your queues, separated by spaces.
+  # The files and directories that define your queues, separated by spaces or newlines.
   # Prefer directories, so that new files count. With `infra/queues.tf`, adding infra/invoices.tf skips the gate.
   # Also list symlink targets and the modules that these files use. Otherwise, changing them skips the gate.
   # Don't include the deployment of elastickv itself, or this check would block its upgrade.
@@ -35,7 +35,7 @@ jobs:
         run: |
           fail() { echo "::error::$1"; exit 1; }
           list_changes() { git diff --name-only --ignore-submodules=none "$@" -- "${paths[@]}"; }
-          read -ra paths <<< "${QUEUE_PATHS//$'\n'/ }"
+          read -ra paths <<< "${QUEUE_PATHS//[$'\r\n']/ }"
           # Rewrites `**/` to `*`: in Git, unlike in GitHub's `paths`, `a/**/b` doesn't match a/b.
           for i in "${!paths[@]}"; do
             [[ ${paths[i]} == :* ]] || paths[i]=${paths[i]//\*\*\//*}

@@ -108,6 +108,8 @@ test.each([
   ['', /^::error::Fix QUEUE_PATHS/],
   ['queues typo', /^::error::Fix QUEUE_PATHS/],
   ['infra\nqueues\n', /^gated$/],
+  ['queues\r\ninfra', /^gated$/],
+  ['infra\r\nqueues\r\n:!queues/invoices.yml\r\n', /^skipped$/],
   ['queues/*.yml', /^gated$/],
 ])('with QUEUE_PATHS set to %j, the result matches %s', (QUEUE_PATHS, result) => {
   expect(detectOn('0/merge', '0/base', { env: { QUEUE_PATHS } })).toMatch(result)
