@@ -27817,7 +27817,9 @@ const STEP_REMEDIATIONS = {
     'receive-error': checkPartitionMap,
     'wrong-messages': checkPartitionMap,
     'foreign-queue': () => 'The canary did not touch it. Set the `queue` input to an unused name, such as `htfifo-canary-2.fifo`.',
-    timeout: (context) => `Read the elastickv log there. If the node is healthy but slow or far away, set ${(0,node_remediations/* suggestTimeout */.QD)(context)}. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-node-is-down')}`,
+    timeout: (context, step) => step === 'cleanup' || step === 'delete'
+        ? `Read the elastickv log there, then rerun this job. The \`timeout\` input doesn't apply to this call. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-node-is-down')}`
+        : `Read the elastickv log there. If the node is healthy but slow or far away, set ${(0,node_remediations/* suggestTimeout */.QD)(context)}. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-node-is-down')}`,
     'request-failed': (context) => `Check whether elastickv is running there, and read its log. A reverse proxy in front of it must allow \`POST /\`. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-node-is-down')}`,
     canceled: () => 'Rerun this job if you still need the result.',
     other: () => "Rerun this job. If it fails again, read the leader's elastickv log.",
@@ -27895,7 +27897,7 @@ function describeResult(result, gate, context, timeline) {
     const first = result.steps.find(({ failure }) => failure);
     const failure = first?.failure ?? { code: 'canceled' };
     const advice = [
-        `${describeStepFailure(failure, inputs)}. ${STEP_REMEDIATIONS[failure.code](context)}`,
+        `${describeStepFailure(failure, inputs)}. ${STEP_REMEDIATIONS[failure.code](context, first?.name)}`,
     ];
     const leftovers = describeLeftovers(result, inputs);
     if (result.isCanceled || !first)

@@ -6,7 +6,7 @@ import { runbook } from '../report/text/inputs-and-links.ts'
 import { codeSpan } from '../report/text/markdown.ts'
 import { nameNode } from '../report/text/names.ts'
 import { formatDuration } from '../report/text/numbers.ts'
-import type { CanaryInputs, StepFailure, StepFailureCode } from './model.ts'
+import type { CanaryInputs, StepFailure, StepFailureCode, StepName } from './model.ts'
 
 /** The report context, with the canary's inputs. */
 export type CanaryContext = Context & { inputs: CanaryInputs }
@@ -43,7 +43,10 @@ const checkPartitionMap = (context: Context) =>
   `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${runbook(context, 'a-queue-loses-or-repeats-messages')}`
 
 /** What each failure means, and one safe first step. */
-export const STEP_REMEDIATIONS: Record<StepFailureCode, (context: CanaryContext) => string> = {
+export const STEP_REMEDIATIONS: Record<
+  StepFailureCode,
+  (context: CanaryContext, step?: StepName) => string
+> = {
   'no-leader': (context) =>
     `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${queueCreationRunbook(context)}`,
   'leader-not-mapped': (context) =>
@@ -67,8 +70,10 @@ export const STEP_REMEDIATIONS: Record<StepFailureCode, (context: CanaryContext)
   'wrong-messages': checkPartitionMap,
   'foreign-queue': () =>
     'The canary did not touch it. Set the `queue` input to an unused name, such as `htfifo-canary-2.fifo`.',
-  timeout: (context) =>
-    `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${runbook(context, 'a-node-is-down')}`,
+  timeout: (context, step) =>
+    step === 'cleanup' || step === 'delete'
+      ? `Read the elastickv log there, then rerun this job. The \`timeout\` input doesn't apply to this call. ${runbook(context, 'a-node-is-down')}`
+      : `Read the elastickv log there. If the node is healthy but slow or far away, set ${suggestTimeout(context)}. ${runbook(context, 'a-node-is-down')}`,
   'request-failed': (context) =>
     `Check whether elastickv is running there, and read its log. A reverse proxy in front of it must allow \`POST /\`. ${runbook(context, 'a-node-is-down')}`,
   canceled: () => 'Rerun this job if you still need the result.',

@@ -93,7 +93,7 @@ export function describeResult(
   const first = result.steps.find(({ failure }) => failure)
   const failure = first?.failure ?? { code: 'canceled' }
   const advice = [
-    `${describeStepFailure(failure, inputs)}. ${STEP_REMEDIATIONS[failure.code](context)}`,
+    `${describeStepFailure(failure, inputs)}. ${STEP_REMEDIATIONS[failure.code](context, first?.name)}`,
   ]
   const leftovers = describeLeftovers(result, inputs)
   if (result.isCanceled || !first) return { ...common, ...CANCELED, advice, closing: leftovers }

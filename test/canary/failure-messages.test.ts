@@ -52,18 +52,20 @@ test.each(ERRORS)('the failure is %s if %s returns "%s"', (code, call, message, 
 })
 
 test('every message matches its snapshot', async () => {
-  const explain = (code, values) => {
-    const [, call, evidence] = [...ERRORS, ...DETECTED].find(([other]) => other === code)
+  const explain = (code, values, step) => {
+    const [, usualCall, evidence] = [...ERRORS, ...DETECTED].find(([other]) => other === code)
+    const call = step === 'cleanup' ? 'ListQueues' : usualCall
     const inputs = readCanaryInputs(readerOf({ peers: 'kv01', ...values }))
     const observed = describeStepFailure(
       { code, call, evidence, timeoutMs: 3_000, node: listed('kv01') },
       inputs,
     )
-    return `### ${code}\n\n${observed}. ${STEP_REMEDIATIONS[code](contextOf({}, { inputs }))}\n`
+    return `### ${code}\n\n${observed}. ${STEP_REMEDIATIONS[code](contextOf({}, { inputs }), step)}\n`
   }
   const page = [
     ...Object.keys(STEP_REMEDIATIONS).map((code) => explain(code)),
     explain('unauthorized', { 'access-key-id': 'id', 'secret-access-key': 'secret' }),
+    explain('timeout', {}, 'cleanup'),
   ]
   await expect(page.join('\n')).toMatchFileSnapshot('../snapshots/canary-messages.md')
 })

@@ -32,3 +32,18 @@ test.each([
     closing: 'The canary left no queue behind.',
   })
 })
+
+test.each([
+  ['cleanup', 'ListQueues', false],
+  ['send', 'SendMessage', true],
+  ['delete', 'DeleteQueue', false],
+])(
+  'after a timeout in the %s step (%s), a longer timeout is advised: %s',
+  (name, call, isAdvised) => {
+    const node = listed('kv01')
+    const steps = [{ name, failure: { code: 'timeout', node, call, timeoutMs: 3_000 } }]
+    const context = contextOf({}, { inputs: readCanaryInputs(readerOf({ peers: 'kv01' })) })
+    const { advice } = describeResult({ steps, queue: 'deleted' }, verdictOf([node]), context)
+    expect(advice.join().includes('`timeout: 9s`')).toBe(isAdvised)
+  },
+)
