@@ -27801,7 +27801,7 @@ function describeStepFailure(failure, { queue }) {
 }
 const FLAG_CHANGE = 'Changing a flag requires a restart, so do it on one node at a time, and only while all other nodes are up.';
 const queueCreationRunbook = (context) => (0,inputs_and_links/* runbook */.l7)(context, 'elastickv-refuses-to-create-the-queue');
-const checkPartitionMap = (context) => `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-queue-loses-or-repeats-messages')}`;
+const messageLossRunbook = (context) => (0,inputs_and_links/* runbook */.l7)(context, 'a-queue-loses-or-repeats-messages');
 const STEP_REMEDIATIONS = {
     'no-leader': (context) => `The node could not reach a leader, so the cluster may be holding a leader election. Wait a minute, then rerun this job. ${queueCreationRunbook(context)}`,
     'leader-not-mapped': (context) => `This node can't forward SQS calls to the leader, so your own clients may fail on it too. The canary needs \`--raftSqsMap\` on every node. Check whether that flag is missing or has no entry for the leader. ${FLAG_CHANGE} ${queueCreationRunbook(context)}`,
@@ -27814,8 +27814,8 @@ const STEP_REMEDIATIONS = {
     'wrong-region': () => 'Set the `region` input to the value of the `--sqsRegion` flag on the nodes.',
     'clock-skew': lookup_remediations/* checkClocks */.ID,
     'queue-changed': () => 'Another canary may have used the queue at the same time. So that runs take turns, set `concurrency: htfifo-canary` on either the job or the workflow, never both. If no other canary was running, check whether `peers` mixes two clusters.',
-    'receive-error': checkPartitionMap,
-    'wrong-messages': checkPartitionMap,
+    'receive-error': (context) => `The leader may have changed during the call, or the canary's queue may span several Raft groups. In the second case, your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several groups. If the flag is unset or keeps each queue in one group, rerun this job. ${messageLossRunbook(context)}`,
+    'wrong-messages': (context) => `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${messageLossRunbook(context)}`,
     'foreign-queue': () => 'The canary did not touch it. Set the `queue` input to an unused name, such as `htfifo-canary-2.fifo`.',
     timeout: (context, step) => step === 'cleanup' || step === 'delete'
         ? `Read the elastickv log there, then rerun this job. The \`timeout\` input doesn't apply to this call. ${(0,inputs_and_links/* runbook */.l7)(context, 'a-node-is-down')}`

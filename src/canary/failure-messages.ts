@@ -39,8 +39,8 @@ const FLAG_CHANGE =
 const queueCreationRunbook = (context: Context) =>
   runbook(context, 'elastickv-refuses-to-create-the-queue')
 
-const checkPartitionMap = (context: Context) =>
-  `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${runbook(context, 'a-queue-loses-or-repeats-messages')}`
+const messageLossRunbook = (context: Context) =>
+  runbook(context, 'a-queue-loses-or-repeats-messages')
 
 /** What each failure means, and one safe first step. */
 export const STEP_REMEDIATIONS: Record<
@@ -66,8 +66,10 @@ export const STEP_REMEDIATIONS: Record<
   'clock-skew': checkClocks,
   'queue-changed': () =>
     'Another canary may have used the queue at the same time. So that runs take turns, set `concurrency: htfifo-canary` on either the job or the workflow, never both. If no other canary was running, check whether `peers` mixes two clusters.',
-  'receive-error': checkPartitionMap,
-  'wrong-messages': checkPartitionMap,
+  'receive-error': (context) =>
+    `The leader may have changed during the call, or the canary's queue may span several Raft groups. In the second case, your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several groups. If the flag is unset or keeps each queue in one group, rerun this job. ${messageLossRunbook(context)}`,
+  'wrong-messages': (context) =>
+    `Your own partitioned queues may have the same problem right now. Check whether \`--sqsFifoPartitionMap\` spreads any queue over several Raft groups. ${messageLossRunbook(context)}`,
   'foreign-queue': () =>
     'The canary did not touch it. Set the `queue` input to an unused name, such as `htfifo-canary-2.fifo`.',
   timeout: (context, step) =>
