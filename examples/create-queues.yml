@@ -43,5 +43,5 @@ jobs:
             echo "::error::Could not create $1: ${response//$'\n'/}"
             return 1
           }
-          # The gate has validated the list, so anything that can't be in a name or URL is a separator.
+          # The gate has validated the list, so split it on anything but letters, digits and `_.:/-`.
           for queue in ${QUEUES//[^[:alnum:]_.:\/-]/ }; do create "$queue"; done
